@@ -1,5 +1,4 @@
 """Usher, rsyslog and syslog-ng as relays with a queue on disk, and a Director that counts sequence numbers."""
-import os
 import re
 import selectors
 import shutil
@@ -14,6 +13,7 @@ from pathlib import Path
 from string import Template
 
 HOST = "127.0.0.1"
+LINE = b"<13>1 2026-01-01T00:00:00Z host app - - - #%09d ".ljust(250, b"x") + b"\n"
 CONFIGURATIONS = {
     "Usher": """version: 1
 gateway: {event_loops: 1, data_dir: queue, shutdown: {ready_delay: 0s, drain_timeout: 1s}}
@@ -63,7 +63,7 @@ def wait(condition, seconds):
 class Relay:
     """One process with its folder. Its ports stay reserved by sockets that do not listen."""
 
-    def __init__(self, name, usher):
+    def __init__(self, name, usher, configurations=CONFIGURATIONS):
         self.name, self.usher = name, usher
         self.folder = Path(tempfile.mkdtemp())
         self.reserved = [socket.socket() for _ in range(3)]
@@ -73,7 +73,7 @@ class Relay:
         self.port, self.admin, self.director = (each.getsockname()[1] for each in self.reserved)
         (self.folder / "queue").mkdir(mode=0o700)
         self.file = self.folder / ("gateway.yaml" if name == "Usher" else "relay.conf")
-        self.file.write_text(Template(CONFIGURATIONS[name]).safe_substitute(vars(self)))
+        self.file.write_text(Template(configurations[name]).safe_substitute(vars(self)))
 
     def __enter__(self):
         self.start()
@@ -88,6 +88,8 @@ class Relay:
         file = str(self.file)
         if self.name == "Usher":
             return [self.usher, "gateway", file]
+        if self.name == "HAProxy":
+            return ["haproxy", "-db", "-f", file]
         if self.name == "syslog-ng":
             return ["syslog-ng", "-F", "--no-caps", "-f", file, "-R", file + ".R", "-p", file + ".p", "-c", file + ".c"]
         modules = next(Path(shutil.which("rsyslogd")).parents[1].glob("lib/*-linux-gnu/rsyslog"))
@@ -114,8 +116,8 @@ class Relay:
         return socket.create_connection((HOST, self.port), timeout=60)
 
     def cpu(self):
-        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rsplit(")")[-1].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        """Seconds of all threads, by the clock that clock_getcpuclockid(3) gives."""
+        return time.clock_gettime(~self.process.pid << 3 | 2)
 
     def resident_mib(self):
         return int(re.search(r"VmRSS:\s*(\d+)", Path(f"/proc/{self.process.pid}/status").read_text())[1]) / 1024

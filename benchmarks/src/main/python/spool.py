@@ -4,13 +4,12 @@ import time
 from contextlib import ExitStack, suppress
 from statistics import median
 
-from relays import CONFIGURATIONS, Director, Relay, wait
+from relays import CONFIGURATIONS, LINE, Director, Relay, wait
 
 USHER, QUICK = sys.argv[1], "--quick" in sys.argv
 ROUNDS, MESSAGES, BACKLOG_MIB = (1, 50_000, 64) if QUICK else (3, 200_000, 10 << 10)
 RATE = 50_000
 BLOCK = 500
-LINE = b"<13>1 2026-01-01T00:00:00Z host app - - - #%09d ".ljust(250, b"x") + b"\n"
 
 
 def blocks(count):

@@ -99,6 +99,8 @@ public record Machine(
         var here = Path.of(".");
         return switch (program) {
             case "haproxy" -> haproxyVersion(outputOf(here, program, "-vv"));
+            case "traefik" ->
+                outputOf(here, program, "version").lines().findFirst().orElse("unknown");
             case "h2load" -> outputOf(here, program, "--version").strip();
             default ->
                 outputOf(here, program, "-v")

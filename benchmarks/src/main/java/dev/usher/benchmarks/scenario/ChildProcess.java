@@ -1,6 +1,5 @@
 package dev.usher.benchmarks.scenario;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -61,11 +60,28 @@ final class ChildProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /// Waits for the first line of its standard output.
+    boolean isRunning() {
+        return process.isAlive();
+    }
+
+    /// Writes a line to its standard input.
+    void writeLine(String line) throws IOException {
+        process.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
+    }
+
+    /// Waits for its end, and returns its standard output. Fails unless its exit code is 0.
+    String output() throws IOException, InterruptedException {
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException(name + ": ended with " + process.exitValue() + " (expected: 0)\n" + errorOutput());
+        }
+        return output;
+    }
+
+    /// Waits for the first line of its standard output that has not been read yet.
     String firstLine() {
         try {
-            var output = new BufferedReader(process.inputReader(StandardCharsets.UTF_8));
-            var line = output.readLine();
+            var line = process.inputReader(StandardCharsets.UTF_8).readLine();
             if (line == null) {
                 throw new IllegalStateException(name + ": ended (expected: a line of output)\n" + errorOutput());
             }

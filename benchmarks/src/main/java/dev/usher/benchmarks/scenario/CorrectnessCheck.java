@@ -31,13 +31,17 @@ final class CorrectnessCheck implements AutoCloseable {
 
     /// Waits until `proxy` answers requests. Fails if it ends first or takes too long.
     void await(Candidate proxy) throws InterruptedException {
+        await(proxy, START_TIMEOUT);
+    }
+
+    void await(Candidate proxy, Duration timeout) throws InterruptedException {
         var ticker = Ticker.system();
         var start = ticker.nanos();
         while (!isServing(proxy)) {
             proxy.proxyProcess().requireRunning();
-            if (ticker.nanos() - start > START_TIMEOUT.toNanos()) {
-                throw new IllegalStateException(proxy.name() + ": not serving after " + START_TIMEOUT
-                        + " (expected: 200)\n" + proxy.proxyProcess().errorOutput());
+            if (ticker.nanos() - start > timeout.toNanos()) {
+                throw new IllegalStateException(proxy.name() + ": not serving after " + timeout + " (expected: 200)\n"
+                        + proxy.proxyProcess().errorOutput());
             }
             Thread.sleep(POLL_INTERVAL);
         }
@@ -95,10 +99,10 @@ final class CorrectnessCheck implements AutoCloseable {
     }
 
     /// A source outside the allow-list gets no response: its connection is closed or reset, before TLS. nginx
-    /// can only reject its requests.
+    /// and Traefik can only reject its requests.
     private void checkDeniedSource(String label, Candidate proxy, Transport transport)
             throws IOException, InterruptedException {
-        if (proxy.name().equals(Candidate.NGINX)) {
+        if (proxy.name().startsWith(Candidate.NGINX) || proxy.name().startsWith(Candidate.TRAEFIK)) {
             var status = deniedClient.send(proxy, transport, validToken).status();
             expect(label + ": status for a denied source", status, 403);
             return;

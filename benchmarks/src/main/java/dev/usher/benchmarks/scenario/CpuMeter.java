@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Measures the CPU time of all threads of one process in nanoseconds, from the statistics of the kernel's
@@ -36,6 +38,24 @@ final class CpuMeter {
     /// CPU nanoseconds since the first reading.
     long nanos() {
         return between(before, read(tasks));
+    }
+
+    /// CPU nanoseconds since the first reading of each thread with `part` in its name, the busiest first. The kernel
+    /// keeps 15 characters of a name.
+    List<Long> threadNanos(String part) {
+        return read(tasks).entrySet().stream()
+                .filter(task -> threadName(task.getKey()).contains(part))
+                .map(task -> task.getValue() - before.getOrDefault(task.getKey(), 0L))
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    private String threadName(String thread) {
+        try {
+            return Files.readString(tasks.resolve(thread).resolve("comm"));
+        } catch (IOException ended) {
+            return "";
+        }
     }
 
     static long between(Map<String, Long> before, Map<String, Long> after) {

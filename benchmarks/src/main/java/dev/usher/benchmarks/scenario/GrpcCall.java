@@ -32,8 +32,12 @@ record GrpcCall(String token) {
     /// A message with its prefix, together 1 KiB; its bytes are `content`, by which the Director selects its
     /// answer.
     static byte[] message(byte content) {
-        var length = MESSAGE_BYTES - GrpcConnection.MESSAGE_PREFIX_BYTES;
-        var message = new byte[MESSAGE_BYTES];
+        return message(content, MESSAGE_BYTES);
+    }
+
+    static byte[] message(byte content, int bytes) {
+        var length = bytes - GrpcConnection.MESSAGE_PREFIX_BYTES;
+        var message = new byte[bytes];
         Arrays.fill(message, content);
         ByteBuffer.wrap(message).put((byte) 0).putInt(length);
         return message;

@@ -2,6 +2,7 @@ package dev.usher.benchmarks.scenario;
 
 import dev.usher.benchmarks.director.GrpcConnection;
 import dev.usher.benchmarks.load.LoadResult;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,10 @@ final class H2load implements LoadGenerator {
 
     /// Opens `connections`, with `streams` calls in flight on each.
     H2load(SharedInputs inputs, int connections, int streams) {
+        this(inputs, connections, streams, GrpcCall.MESSAGE_BYTES);
+    }
+
+    H2load(SharedInputs inputs, int connections, int streams, int messageBytes) {
         this.folder = inputs.folder();
         var message = folder.resolve("message");
         this.options = new ArrayList<>(List.of("-t1", "-c" + connections, "-m" + streams, "-d", message.toString()));
@@ -32,7 +37,7 @@ final class H2load implements LoadGenerator {
                 .headers()
                 .forEach((name, value) -> options.addAll(List.of("-H", name + ": " + value)));
         try {
-            Files.write(message, GrpcCall.message(GrpcCall.UNARY));
+            Files.write(message, GrpcCall.message(GrpcCall.UNARY, messageBytes));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -40,16 +45,28 @@ final class H2load implements LoadGenerator {
 
     @Override
     public LoadResult run(Transport transport, int port, int seconds) {
+        return parse(output(transport, port, "-D" + seconds), seconds);
+    }
+
+    /// Makes so many calls, of which none is cut off, with the cipher and group of [Agents].
+    LoadResult complete(Transport transport, int port, int calls) {
+        var start = Ticker.system().nanos();
+        var output = output(
+                transport, port, "-n" + calls, "-T30", "--tls13-ciphers=TLS_AES_128_GCM_SHA256", "--groups=X25519");
+        return parse(output, (Ticker.system().nanos() - start) / 1e9);
+    }
+
+    private String output(Transport transport, int port, String... limits) {
         var command = new ArrayList<>(List.of("taskset", "-c", Integer.toString(CoreAssignment.LOAD), "h2load"));
         command.addAll(options);
-        command.add("-D" + seconds);
+        command.addAll(List.of(limits));
         command.add(transport.scheme() + "://127.0.0.1:" + port + GrpcCall.PATH);
         try {
             var process = new ProcessBuilder(command)
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .start();
-            return parse(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8), seconds);
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {
             throw new UncheckedIOException("h2load: absent (expected: the Debian package nghttp2-client)", failure);
         }
@@ -59,7 +76,7 @@ final class H2load implements LoadGenerator {
     ///
     /// A gRPC call can fail with the HTTP status 200, which h2load counts as a success. It then has no message,
     /// so that data is missing.
-    static LoadResult parse(String output, int seconds) {
+    static LoadResult parse(String output, double seconds) {
         var summary = SUMMARY.matcher(output);
         if (!summary.find()) {
             throw new IllegalArgumentException("h2load: " + output + " (expected: a summary)");

@@ -4,33 +4,43 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/// Starts HAProxy with the same checks and the same changes to the head as Usher, with one thread and no
-/// logging.
+/// Starts HAProxy with the same checks and the same changes to the head as Usher, with one thread.
 ///
 /// Like Usher, it takes a Director out only after ten failed checks: on a busy machine single checks time out.
 final class HaproxyCandidate {
 
+    /// HAProxy has no buffer for a log that it writes to a file itself.
+    private static final String ACCESS_LOG = """
+              log stderr format raw local0 info
+              http-request set-var(txn.id) req.hdr(x-request-id)
+              log-format "%tr %f %ci:%cp %HM %HP %HV %ST %b %s %U %B %Ta %Tr %[var(txn.id)]"
+            """;
+
     private HaproxyCandidate() {}
 
     static Candidate start(SharedInputs inputs) throws IOException {
+        return start(inputs, Candidate.HAPROXY, Tuning.SMALL_REQUESTS);
+    }
+
+    static Candidate start(SharedInputs inputs, String name, Tuning tuning) throws IOException {
         var ports = HeldPorts.reserve(2);
         var folder = inputs.folder();
-        var configuration = new StringBuilder(configuration(inputs, ports));
+        var configuration = new StringBuilder(configuration(inputs, ports, tuning));
         for (var port : inputs.directorPorts()) {
             configuration.append("  server director-%d 127.0.0.1:%d\n".formatted(port, port));
         }
-        Files.writeString(folder.resolve("haproxy.cfg"), configuration);
+        Files.writeString(folder.resolve(name + ".cfg"), configuration);
         Files.write(folder.resolve("sources.acl"), SharedInputs.ALLOWED_SOURCES);
         Files.write(
                 folder.resolve("tokens.acl"),
                 inputs.tokens().stream().map("Bearer "::concat).toList());
         // -db: one process in the foreground, so that its pid is the one to measure.
-        var child = ChildProcess.start(
-                folder, Candidate.HAPROXY, CoreAssignment.PROXY, List.of("haproxy", "-db", "-f", "haproxy.cfg"));
-        return new Candidate(Candidate.HAPROXY, child, ports.getFirst(), ports.getLast());
+        var child =
+                ChildProcess.start(folder, name, CoreAssignment.PROXY, List.of("haproxy", "-db", "-f", name + ".cfg"));
+        return new Candidate(name, child, ports.getFirst(), ports.getLast());
     }
 
-    private static String configuration(SharedInputs inputs, List<Integer> ports) {
+    private static String configuration(SharedInputs inputs, List<Integer> ports, Tuning tuning) {
         var http2 = inputs.protocol() == HttpProtocol.HTTP2;
         return """
                 global
@@ -39,6 +49,10 @@ final class HaproxyCandidate {
                   ssl-default-bind-options ssl-min-ver TLSv1.3 prefer-client-ciphers
                   ssl-default-bind-curves X25519
                   tune.ssl.cachesize 0
+                  tune.bufsize %d
+                  tune.pipesize 1048576
+                  tune.h2.initial-window-size 4194304
+                  maxpipes 64
                 defaults
                   mode http
                   option http-keep-alive
@@ -59,6 +73,7 @@ final class HaproxyCandidate {
                   http-request set-header X-Forwarded-Host %%[req.hdr(host)]
                   http-request set-header X-Request-Id %%[uuid()] unless { req.hdr(x-request-id) -m found }
                   default_backend directors
+                %s%s
                 backend directors
                   balance leastconn
                   http-reuse always
@@ -66,11 +81,14 @@ final class HaproxyCandidate {
                   default-server check inter 500ms fall 10 rise 1%s
                 """.formatted(
                         ConnectionLimit.proxied(),
+                        tuning.bufferKib() * 1024,
                         ports.getFirst(),
                         http2 ? " proto h2" : "",
                         ports.getLast(),
                         inputs.folder().resolve(Certificate.COMBINED_FILE),
                         http2 ? "h2" : "h2,http/1.1",
+                        tuning.streaming() ? "  option splice-request\n" : "",
+                        tuning.accessLog() ? ACCESS_LOG : "",
                         http2 ? " proto h2" : "");
     }
 }

@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Starts nginx with what its configuration language can do of the same work as Usher's, in one process and
-/// without logging.
+/// Starts nginx with what its configuration language can do of the same work as Usher's, in one process.
 ///
 /// It cannot check the health of Directors, rejects requests of denied sources instead of their connections,
 /// and ignores the case of tokens.
@@ -41,15 +40,34 @@ final class NginxCandidate {
     private NginxCandidate() {}
 
     static Candidate start(SharedInputs inputs) throws IOException {
-        var ports = HeldPorts.reserve(2);
-        var folder = inputs.folder();
-        Files.writeString(folder.resolve("nginx.conf"), configuration(inputs, ports));
-        var command = List.of("nginx", "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr");
-        var child = ChildProcess.start(folder, Candidate.NGINX, CoreAssignment.PROXY, command);
-        return new Candidate(Candidate.NGINX, child, ports.getFirst(), ports.getLast());
+        return start(inputs, Candidate.NGINX, Tuning.SMALL_REQUESTS);
     }
 
-    private static String configuration(SharedInputs inputs, List<Integer> ports) {
+    static Candidate start(SharedInputs inputs, String name, Tuning tuning) throws IOException {
+        var ports = HeldPorts.reserve(2);
+        var folder = inputs.folder();
+        Files.writeString(folder.resolve(name + ".conf"), configuration(inputs, ports, settings(name, tuning)));
+        var command = List.of("nginx", "-p", folder.toString(), "-c", name + ".conf", "-e", "stderr");
+        var child = ChildProcess.start(folder, name, CoreAssignment.PROXY, command);
+        return new Candidate(name, child, ports.getFirst(), ports.getLast());
+    }
+
+    private static String settings(String name, Tuning tuning) {
+        return """
+                log_format fields '$time_iso8601 $server_port $remote_addr:$remote_port $request $status $proxy_host '
+                  '$upstream_addr $request_length $bytes_sent $request_time $upstream_header_time $forwarded_request_id';
+                access_log %s;
+                client_body_buffer_size %dk;
+                http2_body_preread_size %dk;
+                proxy_request_buffering %s;
+                """.formatted(
+                        tuning.accessLog() ? name + ".access fields buffer=256k flush=1s" : "off",
+                        tuning.bufferKib(),
+                        Math.max(64, tuning.bufferKib()),
+                        tuning.streaming() ? "off" : "on");
+    }
+
+    private static String configuration(SharedInputs inputs, List<Integer> ports, String settings) {
         var http2 = inputs.protocol() == HttpProtocol.HTTP2;
         // master_process off: one process, so that its pid is the one to measure.
         return """
@@ -59,7 +77,7 @@ final class NginxCandidate {
                 error_log stderr crit;
                 events { worker_connections %d; }
                 http {
-                  access_log off;
+                  %s
                   client_body_temp_path body;
                   client_max_body_size 0;
                   keepalive_timeout 5m;
@@ -78,7 +96,7 @@ final class NginxCandidate {
                   }
                   server {
                     listen 127.0.0.1:%d%s;
-                    listen 127.0.0.1:%d ssl http2;
+                    listen 127.0.0.1:%d ssl http2 backlog=4096;
                     ssl_certificate %s;
                     ssl_certificate_key %s;
                     ssl_protocols TLSv1.3;
@@ -91,6 +109,7 @@ final class NginxCandidate {
                 }
                 """.formatted(
                         SLOTS_PER_CONNECTION * ConnectionLimit.proxied(),
+                        settings,
                         lines(inputs.tokens(), "    \"Bearer %s\" 1;\n"),
                         lines(inputs.directorPorts(), "    server 127.0.0.1:%s;\n"),
                         ports.getFirst(),

@@ -33,12 +33,21 @@ final class ProcessCost {
     }
 
     static long pssKib(List<String> rollup) {
+        return kib(rollup, "Pss");
+    }
+
+    /// A field of `smaps_rollup`, such as `Rss` or `Anonymous`.
+    static double mib(long pid, String field) throws IOException {
+        return kib(Files.readAllLines(file(pid, "smaps_rollup")), field) / 1024.0;
+    }
+
+    private static long kib(List<String> rollup, String field) {
         return rollup.stream()
-                .filter(line -> line.startsWith("Pss:"))
+                .filter(line -> line.startsWith(field + ":"))
                 .map(line -> line.replaceAll("\\D", ""))
                 .mapToLong(Long::parseLong)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("smaps_rollup: no Pss (expected: one)"));
+                .orElseThrow(() -> new IllegalArgumentException("smaps_rollup: no " + field + " (expected: one)"));
     }
 
     private static Path file(long pid, String name) {

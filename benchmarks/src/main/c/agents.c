@@ -1,0 +1,157 @@
+// A load generator for HTTP/1.1: Agents that each have one connection, and keep it between windows of load.
+//
+// Each line of input, "SECONDS RATE", runs a window and prints "RESPONSES ERRORS SECONDS P99_MILLISECONDS".
+// At a rate, the Agents take turns, and a request is timed from its scheduled start, also if its Agent was still busy.
+// With rate 0, each Agent sends again as soon as it has a response. SIGUSR1 ends the load at a rate.
+#include "loopback.h"
+#include <time.h>
+
+enum { SAMPLES_MAX = 1 << 22, PATIENCE_SECONDS = 20 };
+
+struct agent {
+    int fd, sent, received, owed, turn;
+    SSL *tls;
+    double scheduled;
+    char response[512];
+};
+
+static struct agent *agents;
+static int epoll, port, agent_count, requests_per_connection, request_size;
+static char *request;
+static SSL_CTX *context;
+
+static struct window {
+    double rate, end;
+    int owed, responses, errors;
+} window;
+static float latencies[SAMPLES_MAX];
+
+static volatile sig_atomic_t stopped;
+
+static void stop(int number) { stopped = number; }
+
+static double now(void) {
+    struct timespec time;
+    clock_gettime(CLOCK_MONOTONIC, &time);
+    return time.tv_sec + time.tv_nsec / 1e9;
+}
+
+static void open_connection(struct agent *agent) {
+    agent->fd = dial(port, SOCK_NONBLOCK);
+    watch(epoll, agent->fd, EPOLLIN | EPOLLOUT | EPOLLET, agent);
+    if (!context) return;
+    agent->tls = SSL_new(context);
+    SSL_set_fd(agent->tls, agent->fd);
+    SSL_set_connect_state(agent->tls);
+}
+
+static void close_connection(struct agent *agent) {
+    if (agent->tls) SSL_shutdown(agent->tls);
+    ERR_clear_error();
+    SSL_free(agent->tls);
+    close(agent->fd);
+    agent->tls = NULL;
+    agent->fd = 0;
+}
+
+// A failed write is counted by the read that follows it.
+static void send_request(struct agent *agent) {
+    if (!agent->fd) open_connection(agent);
+    while (agent->sent < request_size) {
+        int count = transmit(agent->fd, agent->tls, request + agent->sent, request_size - agent->sent);
+        if (count <= 0) return;
+        agent->sent += count;
+    }
+}
+
+static void schedule(struct agent *agent, double time) {
+    window.owed++;
+    if (agent->owed++) return;
+    agent->scheduled = time;
+    send_request(agent);
+}
+
+static void finish(struct agent *agent, bool successful) {
+    double time = now();
+    require(window.responses < SAMPLES_MAX, "too many responses in one window");
+    if (successful) latencies[window.responses++] = time - agent->scheduled;
+    else if (!window.errors++) fprintf(stderr, "response: '%.*s' (expected: 200)\n", agent->received, agent->response);
+    bool last = requests_per_connection && ++agent->turn % requests_per_connection == 0;
+    if (!successful || last || strcasestr(agent->response, "connection: close")) close_connection(agent);
+    agent->sent = agent->received = 0;
+    window.owed--;
+    if (--agent->owed) {
+        agent->scheduled += agent_count / window.rate;
+        send_request(agent);
+    } else if (!window.rate && successful && time < window.end) {
+        schedule(agent, time);
+    }
+}
+
+static void read_response(struct agent *agent) {
+    for (;;) {
+        int room = sizeof agent->response - 1 - agent->received;
+        int count = receive(agent->fd, agent->tls, agent->response + agent->received, room);
+        if (count == BLOCKED) return;
+        if (!agent->owed) return close_connection(agent);
+        if (count == ENDED) return finish(agent, false);
+        agent->response[agent->received += count] = 0;
+        if (agent->received >= 12 && memcmp(agent->response, "HTTP/1.1 200", 12)) return finish(agent, false);
+        if (strstr(agent->response, "\r\n\r\nok\n")) return finish(agent, true);
+    }
+}
+
+static void poll_agents(double seconds) {
+    struct epoll_event events[EVENTS_MAX];
+    long nanos = seconds > 0 ? seconds * 1e9 : 0;
+    struct timespec timeout = {nanos / 1000000000, nanos % 1000000000};
+    int count = epoll_pwait2(epoll, events, EVENTS_MAX, &timeout, NULL);
+    require(count >= 0 || errno == EINTR, "epoll_pwait2");
+    for (int index = 0; index < count; index++) {
+        struct agent *agent = events[index].data.ptr;
+        if (events[index].events & EPOLLIN) read_response(agent);
+        if (agent->owed) send_request(agent);
+    }
+}
+
+static int ascending(const void *left, const void *right) {
+    return (*(float *)left > *(float *)right) - (*(float *)left < *(float *)right);
+}
+
+static void run_window(double seconds, double rate) {
+    static long next_agent;
+    poll_agents(0);
+    double start = now();
+    window = (struct window){.rate = rate, .end = start + seconds};
+    for (int index = 0; !rate && index < agent_count; index++) schedule(&agents[index], now());
+    for (int started = 0; !stopped && started < seconds * rate;) {
+        double due = start + started / rate;
+        poll_agents(due - now());
+        if (now() < due) continue;
+        schedule(&agents[next_agent++ % agent_count], due);
+        started++;
+    }
+    while (window.owed && now() < window.end + PATIENCE_SECONDS) poll_agents(0.1);
+    double elapsed = now() - start;
+    qsort(latencies, window.responses, sizeof *latencies, ascending);
+    double p99 = latencies[(int)(window.responses * 0.99)];
+    printf("%d %d %f %f\n", window.responses, window.errors + window.owed, elapsed, p99 * 1e3);
+    fflush(stdout);
+}
+
+int main(int argc, char **argv) {
+    require(argc == 7, "expected: PORT http|https AGENTS REQUESTS_PER_CONNECTION|0 BODY_BYTES HEAD");
+    signal(SIGPIPE, SIG_IGN);
+    signal(SIGUSR1, stop);
+    port = atoi(argv[1]);
+    context = strcmp(argv[2], "https") ? NULL : tls_context();
+    agent_count = atoi(argv[3]);
+    requests_per_connection = atoi(argv[4]);
+    request_size = asprintf(&request, "%s%*s", argv[6], atoi(argv[5]), "");
+    agents = calloc(agent_count, sizeof *agents);
+    require(agents && request_size > 0, "memory");
+    // The first connections differ in length, so that the Agents do not all reconnect at once.
+    for (int index = 0; index < agent_count; index++) agents[index].turn = index;
+    epoll = epoll_create1(0);
+    for (double seconds, rate; !window.owed && scanf("%lf %lf", &seconds, &rate) == 2;) run_window(seconds, rate);
+}

@@ -1,0 +1,84 @@
+package dev.usher.benchmarks.scenario;
+
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Starts gateways from one configuration file, and knows when they are ready. *Immutable.*
+record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final int POLLS_MAX = 6000;
+
+    /// Writes the file, with `more` at its end.
+    static GatewayLauncher configure(SharedInputs inputs, boolean accessLog, String more) throws IOException {
+        var launcher = new GatewayLauncher(inputs, Candidate.name(Candidate.USHER, accessLog), HeldPorts.reserve(3));
+        var text = UsherCandidate.configuration(inputs, launcher.ports)
+                .replace("format: off", accessLog ? "file: usher.access" : "format: off");
+        Files.writeString(Files.createDirectory(launcher.folder()).resolve("gateway.yaml"), text + more);
+        return launcher;
+    }
+
+    /// Returns when `/readyz` passes, before any request to a listener.
+    ///
+    /// @param cores as for `taskset`; the gateway has an event loop for each
+    Candidate start(String cores) throws InterruptedException {
+        var gateway = launch(cores, "gateway.yaml");
+        for (var poll = 0; poll < POLLS_MAX; poll++) {
+            try {
+                get("/readyz");
+                return gateway;
+            } catch (IOException notReady) {
+                gateway.proxyProcess().requireRunning();
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+        gateway.proxyProcess().close();
+        throw new IllegalStateException(name + ": not ready (expected: 200 from /readyz)");
+    }
+
+    /// Starts the successor of the running gateway, and returns at once.
+    Candidate takeOver(String cores) {
+        return launch(cores, "--takeover", "gateway.yaml");
+    }
+
+    /// The lines that the access log has left out. Each saves CPU time that the rivals spend.
+    double droppedLogLines() throws IOException {
+        return get("/metrics")
+                .lines()
+                .filter(line -> line.startsWith("usher_access_log_dropped"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    private Candidate launch(String cores, String... arguments) {
+        var command = new ArrayList<>(List.of(
+                "taskset",
+                "-c",
+                cores,
+                inputs.home().resolve("gateway/bin/usher").toString(),
+                "gateway"));
+        command.addAll(List.of(arguments));
+        return new Candidate(
+                name, ChildProcess.start(folder(), name, ChildProcess.ANY_CORE, command), ports.get(0), ports.get(1));
+    }
+
+    private String get(String path) throws IOException {
+        var connection =
+                URI.create("http://127.0.0.1:" + ports.get(2) + path).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(10_000);
+        try (var body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private Path folder() {
+        return inputs.folder().resolve(name + ports.getFirst());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.report.Table;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.ToDoubleFunction;
+
+/// The sections of `telemetry` that compare Usher with its rivals and the floor. *Confined to one thread.*
+final class RivalSections {
+
+    private static final double NO_TARGET = 0;
+    private static final double SHORT_WINDOW_SECONDS = 0.5;
+    private static final String HEADINGS =
+            "Workload | Log | Usher | HAProxy | nginx | Traefik | Floor | Floor's ratio | Usher's ratio | Target";
+
+    private final Testbed testbed;
+    private final TelemetryOptions options;
+    private final Findings findings;
+    private final Table cpu;
+
+    RivalSections(Testbed testbed, Findings findings) {
+        this.testbed = testbed;
+        this.options = testbed.options();
+        this.findings = findings;
+        cpu = findings.table(
+                "CPU for a request in µs. Ratios are against the better of HAProxy and nginx. The floor never logs.",
+                HEADINGS);
+    }
+
+    void small() throws IOException, InterruptedException {
+        atFullSpeed(Workload.SMALL, 0.65);
+        atFullSpeed(Workload.http1(Transport.TLS, 1, 64), 0.65);
+    }
+
+    void large() throws IOException, InterruptedException {
+        atFullSpeed(Workload.MEDIUM, 0.7);
+        atFullSpeed(Workload.http1(Transport.PLAIN, 256, 32), 0.7);
+        atFullSpeed(Workload.http1(Transport.TLS, 256, 32), 0.8);
+    }
+
+    void grpc() throws IOException, InterruptedException {
+        atFullSpeed(Workload.grpc(256, 32), 0.8);
+        atFullSpeed(Workload.grpc(1024, 16), NO_TARGET);
+        atFullSpeed(Workload.grpc(4096, 8), NO_TARGET);
+    }
+
+    void latency() throws IOException, InterruptedException {
+        reportWithLatency(Workload.STEADY, compare(Workload.STEADY, 5, 0.8), NO_TARGET);
+    }
+
+    void largeFleet() throws IOException, InterruptedException {
+        var workload =
+                Workload.http1(Transport.TLS, 8, options.quick() ? 1000 : 5000).at(2500);
+        reportWithLatency(workload, compare(workload, 3, 1), NO_TARGET);
+    }
+
+    /// The rivals need no warm-up, so they take turns while two new gateways go through their first minute.
+    void firstMinute() throws IOException, InterruptedException {
+        try (var contest = new Contest(testbed, Workload.FLEET)) {
+            contest.addRivals();
+            for (var round = 0; round < options.roundsOr(3); round++) {
+                firstMinute(contest, round);
+            }
+            reportWithLatency(Workload.FLEET, contest.samples(), 0.9);
+        }
+        findings.text("Both gateways and one rival share the core at any time, which lengthens every p99.");
+    }
+
+    private void firstMinute(Contest contest, int round) throws IOException, InterruptedException {
+        var seconds = options.seconds(60);
+        var minutes = new HashMap<String, Future<Agents.Sample>>();
+        var gateways = new ArrayList<Candidate>();
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (var accessLog : Testbed.LOG_OFF_AND_ON) {
+                var gateway = GatewayLauncher.configure(testbed.inputs(), accessLog, "")
+                        .start(Testbed.ONE_CORE);
+                gateways.add(gateway);
+                minutes.put(gateway.name(), threads.submit(() -> {
+                    try (var agents = testbed.agents(gateway, Workload.FLEET)) {
+                        return agents.measure(seconds);
+                    }
+                }));
+            }
+            // Seven windows and their lead-ins end with the first gateway's minute.
+            contest.round(round, seconds / 8.5);
+            for (var minute : minutes.entrySet()) {
+                contest.samples().add(minute.getKey(), minute.getValue().get());
+            }
+        } catch (ExecutionException failure) {
+            throw new IOException(failure.getCause());
+        } finally {
+            gateways.forEach(gateway -> gateway.proxyProcess().close());
+        }
+    }
+
+    private void atFullSpeed(Workload workload, double target) throws IOException, InterruptedException {
+        report(workload, compare(workload, 5, SHORT_WINDOW_SECONDS), target);
+    }
+
+    private Samples compare(Workload workload, int rounds, double seconds) throws IOException, InterruptedException {
+        try (var contest = new Contest(testbed, workload)) {
+            for (var accessLog : Testbed.LOG_OFF_AND_ON) {
+                contest.add(testbed.warmGateway(accessLog, workload));
+            }
+            contest.addRivals();
+            var logging = testbed.gateway(true).launcher();
+            var droppedBefore = logging.droppedLogLines();
+            for (var round = 0; round < options.roundsOr(rounds); round++) {
+                contest.round(round, options.seconds(seconds));
+            }
+            var dropped = logging.droppedLogLines() - droppedBefore;
+            if (dropped > 0) {
+                findings.text(
+                        "Usher dropped " + Findings.number(dropped, 0) + " log lines with " + workload.title() + ".");
+            }
+            return contest.samples();
+        }
+    }
+
+    private void reportWithLatency(Workload workload, Samples samples, double target) {
+        report(workload, samples, target);
+        addRows(
+                findings.table("p99 in ms, from a request's scheduled start.", HEADINGS),
+                workload,
+                samples,
+                Agents.Sample::p99Millis,
+                NO_TARGET);
+    }
+
+    private void report(Workload workload, Samples samples, double target) {
+        findings.keep(workload.title(), samples);
+        addRows(cpu, workload, samples, Agents.Sample::cpuMicros, target);
+    }
+
+    static void addRows(
+            Table table, Workload workload, Samples samples, ToDoubleFunction<Agents.Sample> figure, double target) {
+        for (var accessLog : Testbed.LOG_OFF_AND_ON) {
+            var cells = new ArrayList<>(List.of(workload.title(), Findings.onOrOff(accessLog)));
+            for (var proxy : List.of(Candidate.USHER, Candidate.HAPROXY, Candidate.NGINX, Candidate.TRAEFIK)) {
+                cells.add(samples.median(Candidate.name(proxy, accessLog), figure, 1));
+            }
+            cells.add(samples.median(Candidate.FLOOR, figure, 1));
+            cells.add(samples.againstBetterRival(Candidate.FLOOR, accessLog, figure)
+                    .map(floor -> Findings.number(floor.median(), 2))
+                    .orElse("none"));
+            var ratio = samples.againstBetterRival(Candidate.name(Candidate.USHER, accessLog), accessLog, figure);
+            cells.add(ratio.map(usher -> usher.text(2)).orElse("none"));
+            cells.add(ratio.filter(_ -> target != NO_TARGET)
+                    .map(usher -> Findings.verdict(target, usher.median() <= target))
+                    .orElse(""));
+            table.row(cells.toArray(String[]::new));
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.report.Estimate;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/// The windows of one workload by candidate, in the order of the rounds. *Confined to one thread.*
+final class Samples {
+
+    private final Map<String, List<Agents.Sample>> windows = new TreeMap<>();
+    private final Map<String, String> failures = new TreeMap<>();
+
+    void add(String name, Agents.Sample sample) {
+        windows.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
+    }
+
+    /// Takes a candidate out of the comparison.
+    void fail(String name, Exception failure) {
+        System.err.println(name + ": " + failure);
+        windows.remove(name);
+        failures.put(name, failure.toString().lines().findFirst().orElseThrow());
+    }
+
+    boolean hasFailed(String name) {
+        return failures.containsKey(name);
+    }
+
+    double[] values(String name, ToDoubleFunction<Agents.Sample> figure) {
+        return windows.getOrDefault(name, List.of()).stream()
+                .mapToDouble(figure)
+                .toArray();
+    }
+
+    Estimate estimate(String name, ToDoubleFunction<Agents.Sample> figure) {
+        return Estimate.of(values(name, figure));
+    }
+
+    Estimate ratio(String name, String baseline, ToDoubleFunction<Agents.Sample> figure) {
+        return Estimate.ofRatios(values(name, figure), values(baseline, figure));
+    }
+
+    String median(String name, ToDoubleFunction<Agents.Sample> figure, int decimals) {
+        return windows.containsKey(name)
+                ? Findings.number(estimate(name, figure).median(), decimals)
+                : "failed";
+    }
+
+    /// Against the one of HAProxy and nginx that has the lower median. Empty if either failed, as it may be the better.
+    Optional<Estimate> againstBetterRival(String name, boolean accessLog, ToDoubleFunction<Agents.Sample> figure) {
+        var rivals = List.of(Candidate.name(Candidate.HAPROXY, accessLog), Candidate.name(Candidate.NGINX, accessLog));
+        if (!windows.containsKey(name) || !windows.keySet().containsAll(rivals)) {
+            return Optional.empty();
+        }
+        return rivals.stream()
+                .min(Comparator.comparingDouble(rival -> estimate(rival, figure).median()))
+                .map(rival -> ratio(name, rival, figure));
+    }
+
+    Map<String, String> failures() {
+        return failures;
+    }
+
+    JsonObject json() {
+        var json = new JsonObject();
+        windows.forEach((name, samples) -> json.put(
+                name,
+                samples.stream()
+                        .map(sample -> "%d %s %s %s"
+                                .formatted(
+                                        sample.requests(), (float) sample.seconds(), (float) sample.cpuMicros(), (float)
+                                                sample.p99Millis()))
+                        .toList()));
+        return json;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.report.Estimate;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/// Measures the coefficients of [SizingModel], and checks the model against a workload that it was not derived from.
+///
+/// The rates are so low that most requests pay for waking the event loop, as in a gateway with a reserve.
+/// *Confined to one thread.*
+final class SizingSection {
+
+    private static final Workload REQUESTS =
+            Workload.http1(Transport.TLS, 1, 250).at(2000);
+    private static final Workload HANDSHAKES = REQUESTS.at(500).reconnectingAfter(1);
+    private static final Workload BODIES =
+            Workload.http1(Transport.TLS, 257, 32).at(500);
+    private static final Workload CHECK =
+            Workload.http1(Transport.TLS, 32, 250).at(2000).reconnectingAfter(60);
+
+    private final Testbed testbed;
+    private final Candidate gateway;
+    private final long pid;
+
+    private SizingSection(Testbed testbed, Candidate gateway) {
+        this.testbed = testbed;
+        this.gateway = gateway;
+        this.pid = gateway.proxyProcess().pid();
+    }
+
+    /// Has its own gateway, as one that has had many connections keeps their memory.
+    static void run(Testbed testbed, Findings findings) throws IOException, InterruptedException {
+        var gateway =
+                GatewayLauncher.configure(testbed.inputs(), true, "store:\n").start(Testbed.ONE_CORE);
+        try (var _ = gateway.proxyProcess()) {
+            testbed.warmUp(gateway, CHECK.reconnectingAfter(10));
+            new SizingSection(testbed, gateway).measure(findings);
+        }
+    }
+
+    private void measure(Findings findings) throws IOException, InterruptedException {
+        var samples = windows();
+        findings.keep("windows", samples);
+        var process = new SizingModel.Cost(idleMicros(), residentKib());
+        ToDoubleFunction<Workload> micros = workload ->
+                samples.estimate(workload.title(), Agents.Sample::cpuMicros).median()
+                        - process.micros() / workload.rate();
+        var request = micros.applyAsDouble(REQUESTS);
+        var mebibyte = (micros.applyAsDouble(BODIES) - request) * 1024 / (BODIES.kib() - REQUESTS.kib());
+        var count = testbed.options().quick() ? 1000 : 5000;
+        try (var idle = testbed.agents(gateway, Workload.http1(Transport.TLS, 1, count));
+                var small = testbed.agents(gateway, Workload.http1(Transport.TLS, 1, 1000));
+                var large = testbed.agents(gateway, Workload.http1(Transport.TLS, 1024, 100))) {
+            idle.connect();
+            var connection = new SizingModel.Cost(
+                    Math.max(0, idleMicros() - process.micros()) / count,
+                    Math.max(0, residentKib() - process.kib()) / count);
+            var model = new SizingModel(
+                    process,
+                    connection,
+                    micros.applyAsDouble(HANDSHAKES) - request,
+                    new SizingModel.Cost(request, inFlightKib(small) / 1000),
+                    new SizingModel.Cost(mebibyte, inFlightKib(large) / 100));
+            model.describe(findings);
+            var predicted = 1e6 * model.cores(0, 1.0 / CHECK.requestsPerConnection(), 1, CHECK.kib() / 1024.0);
+            findings.text("For %s, the model gives %s µs a request, and the measurement %s."
+                    .formatted(
+                            CHECK.title(),
+                            Findings.number(predicted, 0),
+                            Findings.number(micros.applyAsDouble(CHECK), 0)));
+        }
+    }
+
+    private Samples windows() throws IOException {
+        var samples = new Samples();
+        for (var round = 0; round < testbed.options().roundsOr(5); round++) {
+            for (var workload : List.of(REQUESTS, HANDSHAKES, BODIES, CHECK)) {
+                try (var agents = testbed.agents(gateway, workload)) {
+                    agents.connect();
+                    samples.add(
+                            workload.title(), agents.measure(testbed.options().seconds(0.7)));
+                }
+            }
+        }
+        return samples;
+    }
+
+    /// The growth of the process while each Agent has a request in flight to Directors that are stopped.
+    private double inFlightKib(Agents agents) throws IOException, InterruptedException {
+        agents.connect();
+        var before = residentKib();
+        double during;
+        testbed.directors().signal("STOP");
+        try {
+            agents.begin(0, 0);
+            Thread.sleep(Duration.ofSeconds(1));
+            during = residentKib();
+        } finally {
+            testbed.directors().signal("CONT");
+        }
+        agents.await();
+        return Math.max(0, during - before);
+    }
+
+    /// CPU time for a second; the median leaves out what the load before left to do.
+    private double idleMicros() throws InterruptedException {
+        var readings = new double[testbed.options().roundsOr(3)];
+        for (var index = 0; index < readings.length; index++) {
+            var cpu = CpuMeter.start(pid);
+            Thread.sleep(Duration.ofSeconds(1));
+            readings[index] = cpu.nanos() / 1e3;
+        }
+        return Estimate.of(readings).median();
+    }
+
+    private double residentKib() throws IOException {
+        return 1024 * ProcessCost.mib(pid, "Rss");
+    }
+}

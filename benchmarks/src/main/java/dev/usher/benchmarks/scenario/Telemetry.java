@@ -1,0 +1,142 @@
+package dev.usher.benchmarks.scenario;
+
+import dev.usher.benchmarks.report.Machine;
+import dev.usher.foundation.time.Ticker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// Runs the scenario `telemetry`: large batches, fleets and new processes. Each section writes its own report as it
+/// ends, and its failure does not end the run.
+public final class Telemetry {
+
+    private interface Measurement {
+        void run(Testbed testbed, Findings findings) throws IOException, InterruptedException;
+    }
+
+    private record Section(String name, String title, Measurement measurement) {
+        HttpProtocol protocol() {
+            return name.endsWith("grpc") ? HttpProtocol.HTTP2 : HttpProtocol.HTTP1;
+        }
+    }
+
+    /// `memory` comes before the shared gateways start, and `takeover` after all sections that need them warm.
+    private static final List<Section> SECTIONS = List.of(
+            new Section("memory", "Idle memory", StartSections::memory),
+            new Section("small", "Small requests", (testbed, out) -> new RivalSections(testbed, out).small()),
+            new Section("large", "Large batches", (testbed, out) -> new RivalSections(testbed, out).large()),
+            new Section("latency", "A fixed rate", (testbed, out) -> new RivalSections(testbed, out).latency()),
+            new Section("fleet", "A large fleet", (testbed, out) -> new RivalSections(testbed, out).largeFleet()),
+            new Section("cold", "The first seconds", StartSections::cold),
+            new Section("loops", "Two event loops", LoopsSection::run),
+            new Section("sizing", "The sizing model", SizingSection::run),
+            new Section("takeover", "A takeover", StartSections::takeover),
+            new Section(
+                    "minute",
+                    "A fleet in the first minute",
+                    (testbed, out) -> new RivalSections(testbed, out).firstMinute()),
+            new Section("tuning", "Settings of the rivals", TuningSection::run),
+            new Section("syslog", "Syslog relays", Telemetry::syslog),
+            new Section("grpc", "gRPC batches", (testbed, out) -> new RivalSections(testbed, out).grpc()),
+            new Section("tuning-grpc", "Settings of the rivals for gRPC", TuningSection::run));
+
+    private Telemetry() {}
+
+    /// Takes the options of `benchmarks/bin/telemetry`, and exits with 1 if a section did not reach its end.
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Comparison.requireCores();
+        System.exit(run(TelemetryOptions.parse(args)) ? 0 : 1);
+    }
+
+    static boolean run(TelemetryOptions options) throws IOException, InterruptedException {
+        var sections = select(options.only());
+        var machine =
+                Machine.detect(options.home(), DirectorProcess.machineCores(), "haproxy", "nginx", "traefik", "h2load");
+        var complete = true;
+        try (var directory = TemporaryDirectory.create("telemetry")) {
+            compile(directory.folder(), "agents");
+            compile(directory.folder(), "floor");
+            for (var protocol :
+                    sections.stream().map(Section::protocol).distinct().toList()) {
+                try (var testbed = new Testbed(options, directory.folder(), protocol)) {
+                    for (var section : sections) {
+                        complete &= section.protocol() != protocol || run(section, testbed, machine);
+                    }
+                }
+            }
+        }
+        return complete;
+    }
+
+    private static boolean run(Section section, Testbed testbed, Machine machine)
+            throws IOException, InterruptedException {
+        var findings = new Findings();
+        var start = Ticker.system().nanos();
+        var complete = true;
+        try {
+            section.measurement().run(testbed, findings);
+        } catch (IOException | RuntimeException failure) {
+            findings.text("**The section did not reach its end.**\n\n```\n" + failure + "\n```");
+            complete = false;
+        }
+        var method =
+                "`benchmarks/bin/telemetry --only %s` took %d s. `docs/develop/benchmarks.md` describes the method.%s"
+                        .formatted(
+                                section.name(),
+                                Duration.ofNanos(Ticker.system().nanos() - start)
+                                        .toSeconds(),
+                                testbed.options().quick() ? " With `--quick`, as here, the figures mean nothing." : "");
+        var report = findings.report(section.name(), section.title(), method, machine);
+        report.write(testbed.options().out());
+        System.out.println("# " + report.title() + "\n\n" + report.body() + "\n\n" + method + "\n");
+        return complete;
+    }
+
+    private static List<Section> select(List<String> only) {
+        var names = SECTIONS.stream().map(Section::name).toList();
+        if (!names.containsAll(only)) {
+            throw new IllegalArgumentException(
+                    "--only: " + String.join(",", only) + " (expected: some of " + String.join(",", names) + ")");
+        }
+        return SECTIONS.stream()
+                .filter(section ->
+                        only.isEmpty() ? !section.name().startsWith("tuning") : only.contains(section.name()))
+                .toList();
+    }
+
+    private static void compile(Path folder, String program) throws IOException, InterruptedException {
+        var command = List.of(
+                "gcc",
+                "-O2",
+                "-Wall",
+                "-Wextra",
+                "-Werror",
+                source("c/" + program + ".c"),
+                "-o",
+                program,
+                "-lssl",
+                "-lcrypto");
+        try (var gcc = ChildProcess.start(folder, "gcc", ChildProcess.ANY_CORE, command)) {
+            gcc.output();
+        }
+    }
+
+    private static void syslog(Testbed testbed, Findings findings) throws IOException, InterruptedException {
+        var options = testbed.options();
+        findings.text(testbed.run(
+                "python3",
+                "-B",
+                source("python/syslog_relays.py"),
+                options.home().resolve("gateway/bin/usher").toString(),
+                Integer.toString(options.roundsOr(5)),
+                Double.toString(options.seconds(1))));
+    }
+
+    /// A file of this module, also when `--home` names another checkout.
+    private static String source(String path) {
+        return Path.of(System.getProperty("usher.benchmarks", ""), "src/main", path)
+                .toAbsolutePath()
+                .toString();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.usher.benchmarks.scenario;
+
+/// What Agents send in a workload of `telemetry`. *Immutable.*
+///
+/// @param rate requests a second of all Agents together; with 0, each sends again when it has a response
+/// @param requestsPerConnection 0 for connections that stay open
+record Workload(HttpProtocol protocol, Transport transport, int kib, int agents, int rate, int requestsPerConnection) {
+
+    static final Workload SMALL = http1(Transport.PLAIN, 1, 64);
+    static final Workload MEDIUM = http1(Transport.TLS, 32, 64);
+    static final Workload STEADY = MEDIUM.at(2000);
+    static final Workload FLEET = http1(Transport.TLS, 8, 500).at(1000).reconnectingAfter(10);
+
+    static Workload http1(Transport transport, int kib, int agents) {
+        return new Workload(HttpProtocol.HTTP1, transport, kib, agents, 0, 0);
+    }
+
+    static Workload grpc(int kib, int agents) {
+        return new Workload(HttpProtocol.HTTP2, Transport.TLS, kib, agents, 0, 0);
+    }
+
+    Workload at(int perSecond) {
+        return new Workload(protocol, transport, kib, agents, perSecond, requestsPerConnection);
+    }
+
+    /// The same requests for a warm-up, on few connections.
+    Workload atFullSpeed() {
+        return new Workload(protocol, transport, kib, Math.min(agents, 64), 0, requestsPerConnection);
+    }
+
+    Workload reconnectingAfter(int requests) {
+        return new Workload(protocol, transport, kib, agents, rate, requests);
+    }
+
+    String title() {
+        return (kib < 1024 ? kib + " KiB" : kib / 1024 + " MiB") + (protocol == HttpProtocol.HTTP2 ? ", gRPC" : "")
+                + (transport == Transport.TLS ? ", TLS, " : ", plain, ") + agents + " connections"
+                + (requestsPerConnection == 0 ? "" : " of " + requestsPerConnection + " requests")
+                + (rate == 0 ? "" : ", " + rate + " requests a second");
+    }
+}
