@@ -65,8 +65,10 @@ def start(stack, name):
     finally:
         os.sched_setaffinity(0, {1})
     devices = [stack.enter_context(relay.connect()) for _ in range(DEVICES)]
-    for _ in range(10 if name == "Usher" else 1):
-        window(relay, director, devices, 150_000, 300_000)
+    for _ in range(8 if name == "Usher" else 0):
+        for size in LOADS.values():
+            window(relay, director, devices, *size)
+    window(relay, director, devices, 10_000, 50_000)
     return relay, director, devices
 
 

@@ -36,7 +36,7 @@ final class HaproxyCandidate {
                 inputs.tokens().stream().map("Bearer "::concat).toList());
         // -db: one process in the foreground, so that its pid is the one to measure.
         var child =
-                ChildProcess.start(folder, name, CoreAssignment.PROXY, List.of("haproxy", "-db", "-f", name + ".cfg"));
+                ChildProcess.start(folder, name, CoreAssignment.PROXY, tuning.command("haproxy", "-db", "-f", name + ".cfg"));
         return new Candidate(name, child, ports.getFirst(), ports.getLast());
     }
 

@@ -47,7 +47,7 @@ final class NginxCandidate {
         var ports = HeldPorts.reserve(2);
         var folder = inputs.folder();
         Files.writeString(folder.resolve(name + ".conf"), configuration(inputs, ports, settings(name, tuning)));
-        var command = List.of("nginx", "-p", folder.toString(), "-c", name + ".conf", "-e", "stderr");
+        var command = tuning.command("nginx", "-p", folder.toString(), "-c", name + ".conf", "-e", "stderr");
         var child = ChildProcess.start(folder, name, CoreAssignment.PROXY, command);
         return new Candidate(name, child, ports.getFirst(), ports.getLast());
     }

@@ -16,8 +16,8 @@ final class Testbed implements AutoCloseable {
     static final String ONE_CORE = Integer.toString(CoreAssignment.PROXY);
     static final List<Boolean> LOG_OFF_AND_ON = List.of(false, true);
 
-    private static final int WARM_UP_SECONDS_MAX = 25;
-    private static final Duration COMPILER_TIME_MAX = Duration.ofMillis(25);
+    private static final int WARM_UP_SECONDS_MAX = 40;
+    private static final double COMPILER_SHARE_MAX = 0.04;
     private static final Duration RIVAL_START_TIMEOUT = Duration.ofSeconds(20);
 
     private final TelemetryOptions options;
@@ -80,15 +80,16 @@ final class Testbed implements AutoCloseable {
 
     /// Sends the workload at full speed, until the JIT compiler has had next to no work for two seconds.
     void warmUp(Candidate gateway, Workload workload) throws IOException {
-        try (var agents = agents(gateway, workload.atFullSpeed())) {
-            var quiet = 0;
-            for (var second = 0; quiet < 2 && second < (options.quick() ? 1 : WARM_UP_SECONDS_MAX); second++) {
-                var cpu = CpuMeter.start(gateway.proxyProcess().pid());
-                agents.measure(1);
-                quiet = cpu.threadNanos("Compiler").getFirst() < COMPILER_TIME_MAX.toNanos() ? quiet + 1 : 0;
-            }
-        }
-        emptyLogs();
+        var quiet = 0;
+var seconds = 0;
+for (; quiet < 2 && seconds < (options.quick() ? 1 : WARM_UP_SECONDS_MAX); seconds++) {
+ var cpu = CpuMeter.start(gateway.proxyProcess().pid());
+ // Code that has never seen a connection end would be compiled again at the first.
+ try (var agents = agents(gateway, workload.atFullSpeed())) { agents.measure(1); }
+ quiet = cpu.threadNanos("Compiler").getFirst() < COMPILER_SHARE_MAX * cpu.nanos() ? quiet + 1 : 0;
+}
+System.out.printf("%s: %s after %d s of %s%n", gateway.name(), quiet < 2 ? "still compiling" : "warm", seconds, workload.title());
+emptyLogs();
     }
 
     /// Starts and checks a rival or the floor. The caller ends it.

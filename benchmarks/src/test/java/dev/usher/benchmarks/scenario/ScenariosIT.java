@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs every scenario to its end, with windows too short for meaningful numbers. That takes five minutes.
+/// Runs every scenario to its end, with windows too short for meaningful numbers. That takes ten minutes.
 @Tag("soak")
 class ScenariosIT {
 
@@ -21,6 +21,17 @@ class ScenariosIT {
     private Path out;
 
     @Test
+void telemetryRunsEverySectionToItsEnd() throws IOException, InterruptedException {
+ assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of()))).isTrue();
+
+ for (var section : List.of("small", "large", "grpc", "latency", "fleet", "minute")) {
+  assertThat(Files.readString(out.resolve(section + ".md"))).contains("| off |", "| on |").doesNotContain("| none |");
+ }
+ assertThat(Files.readString(out.resolve("sizing.md"))).contains("| 1,000,000 |");
+ assertThat(Files.readString(out.resolve("syslog.md"))).doesNotContain("| Usher | failed");
+}
+
+@Test
     void http1MeasuresEveryCandidateOverBothTransports() throws IOException, InterruptedException {
         Http1.run(options(SHORTEST));
 
