@@ -1,12 +1,12 @@
 package dev.usher.benchmarks.scenario;
 
-import java.util.SplittableRandom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /// Proxies that get one workload in turn. One that fails is noted and left out from then on. *Confined to one thread.*
 final class Contest implements AutoCloseable {

@@ -35,8 +35,8 @@ final class HaproxyCandidate {
                 folder.resolve("tokens.acl"),
                 inputs.tokens().stream().map("Bearer "::concat).toList());
         // -db: one process in the foreground, so that its pid is the one to measure.
-        var child =
-                ChildProcess.start(folder, name, CoreAssignment.PROXY, tuning.command("haproxy", "-db", "-f", name + ".cfg"));
+        var child = ChildProcess.start(
+                folder, name, CoreAssignment.PROXY, tuning.command("haproxy", "-db", "-f", name + ".cfg"));
         return new Candidate(name, child, ports.getFirst(), ports.getLast());
     }
 

@@ -3,7 +3,6 @@ package dev.usher.benchmarks.scenario;
 import dev.usher.benchmarks.report.Estimate;
 import dev.usher.benchmarks.report.Table;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -124,15 +123,13 @@ final class LoopsSection {
     }
 
     private void recordWaits(Candidate gateway, boolean accessLog) throws IOException, InterruptedException {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        var pid = Long.toString(gateway.proxyProcess().pid());
-        var file = testbed.inputs().folder().resolve(pid + ".jfr");
+        var file = testbed.inputs().folder().resolve(gateway.name() + ".jfr");
         var events = WAITS.stream()
                 .map(event -> "+%1$s#enabled=true +%1$s#threshold=0ms +%1$s#stackTrace=true".formatted(event))
                 .collect(Collectors.joining(" "));
-        testbed.run(jcmd, pid, "JFR.start name=waits settings=none " + events);
+        testbed.jcmd(gateway, "JFR.start name=waits settings=none " + events);
         var requests = window(List.of(gateway, gateway), 3).requests();
-        testbed.run(jcmd, pid, "JFR.stop name=waits filename=" + file);
+        testbed.jcmd(gateway, "JFR.stop name=waits filename=" + file);
         var recorded = RecordingFile.readAllEvents(file);
         if (recorded.isEmpty()) {
             throw new IOException("recording: empty (expected: the waits of idle threads)");

@@ -36,6 +36,8 @@ final class SizingSection {
                 GatewayLauncher.configure(testbed.inputs(), true, "store:\n").start(Testbed.ONE_CORE);
         try (var _ = gateway.proxyProcess()) {
             testbed.warmUp(gateway, CHECK.reconnectingAfter(10));
+            testbed.warmUp(gateway, REQUESTS);
+            testbed.warmUp(gateway, BODIES);
             new SizingSection(testbed, gateway).measure(findings);
         }
     }
@@ -53,10 +55,10 @@ final class SizingSection {
         try (var idle = testbed.agents(gateway, Workload.http1(Transport.TLS, 1, count));
                 var small = testbed.agents(gateway, Workload.http1(Transport.TLS, 1, 1000));
                 var large = testbed.agents(gateway, Workload.http1(Transport.TLS, 1024, 100))) {
+            var before = trimmedKib();
             idle.connect();
             var connection = new SizingModel.Cost(
-                    Math.max(0, idleMicros() - process.micros()) / count,
-                    Math.max(0, residentKib() - process.kib()) / count);
+                    Math.max(0, idleMicros() - process.micros()) / count, Math.max(0, residentKib() - before) / count);
             var model = new SizingModel(
                     process,
                     connection,
@@ -90,7 +92,7 @@ final class SizingSection {
     /// The growth of the process while each Agent has a request in flight to Directors that are stopped.
     private double inFlightKib(Agents agents) throws IOException, InterruptedException {
         agents.connect();
-        var before = residentKib();
+        var before = trimmedKib();
         double during;
         testbed.directors().signal("STOP");
         try {
@@ -113,6 +115,12 @@ final class SizingSection {
             readings[index] = cpu.nanos() / 1e3;
         }
         return Estimate.of(readings).median();
+    }
+
+    /// Free memory of the C library would hide the growth that follows.
+    private double trimmedKib() throws IOException, InterruptedException {
+        testbed.jcmd(gateway, "System.trim_native_heap");
+        return residentKib();
     }
 
     private double residentKib() throws IOException {

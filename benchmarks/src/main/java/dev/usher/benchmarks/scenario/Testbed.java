@@ -81,15 +81,19 @@ final class Testbed implements AutoCloseable {
     /// Sends the workload at full speed, until the JIT compiler has had next to no work for two seconds.
     void warmUp(Candidate gateway, Workload workload) throws IOException {
         var quiet = 0;
-var seconds = 0;
-for (; quiet < 2 && seconds < (options.quick() ? 1 : WARM_UP_SECONDS_MAX); seconds++) {
- var cpu = CpuMeter.start(gateway.proxyProcess().pid());
- // Code that has never seen a connection end would be compiled again at the first.
- try (var agents = agents(gateway, workload.atFullSpeed())) { agents.measure(1); }
- quiet = cpu.threadNanos("Compiler").getFirst() < COMPILER_SHARE_MAX * cpu.nanos() ? quiet + 1 : 0;
-}
-System.out.printf("%s: %s after %d s of %s%n", gateway.name(), quiet < 2 ? "still compiling" : "warm", seconds, workload.title());
-emptyLogs();
+        var seconds = 0;
+        for (; quiet < 2 && seconds < (options.quick() ? 1 : WARM_UP_SECONDS_MAX); seconds++) {
+            var cpu = CpuMeter.start(gateway.proxyProcess().pid());
+            // Code that has never seen a connection end would be compiled again at the first.
+            try (var agents = agents(gateway, workload.atFullSpeed())) {
+                agents.measure(1);
+            }
+            quiet = cpu.threadNanos("Compiler").getFirst() < COMPILER_SHARE_MAX * cpu.nanos() ? quiet + 1 : 0;
+        }
+        System.out.printf(
+                "%s: %s after %d s of %s%n",
+                gateway.name(), quiet < 2 ? "still compiling" : "warm", seconds, workload.title());
+        emptyLogs();
     }
 
     /// Starts and checks a rival or the floor. The caller ends it.
@@ -135,6 +139,13 @@ emptyLogs();
         try (var program = ChildProcess.start(inputs.folder(), "program", ChildProcess.ANY_CORE, List.of(command))) {
             return program.output();
         }
+    }
+
+    void jcmd(Candidate gateway, String command) throws IOException, InterruptedException {
+        run(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(gateway.proxyProcess().pid()),
+                command);
     }
 
     /// Keeps the kernel from writing one proxy's log to disk during another's window.

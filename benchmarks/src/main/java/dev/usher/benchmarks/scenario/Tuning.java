@@ -11,22 +11,27 @@ record Tuning(int bufferKib, boolean streaming, boolean accessLog) {
     static final Tuning SMALL_REQUESTS = new Tuning(16, false, false);
 
     /// With large buffers, keeps the C library from returning each to the kernel after its request.
-List<String> command(String... program) {
- var command = new ArrayList<>(List.of(program));
- if (bufferKib > SMALL_REQUESTS.bufferKib) { command.addAll(0, List.of("env", "MALLOC_TRIM_THRESHOLD_=268435456", "MALLOC_MMAP_THRESHOLD_=16777216")); }
- return command;
-}
+    List<String> command(String... program) {
+        var command = new ArrayList<>(List.of(program));
+        if (bufferKib > SMALL_REQUESTS.bufferKib) {
+            command.addAll(0, List.of("env", "MALLOC_TRIM_THRESHOLD_=268435456", "MALLOC_MMAP_THRESHOLD_=16777216"));
+        }
+        return command;
+    }
 
-/// The best settings that [TuningSection] found.
+    /// The best settings that [TuningSection] found.
     static Tuning best(String proxy, Workload workload, boolean accessLog) {
         if (workload.kib() < 16) {
             return new Tuning(16, false, accessLog);
         }
         var grpc = workload.protocol() == HttpProtocol.HTTP2;
-if (proxy.equals(Candidate.NGINX)) { return new Tuning(grpc ? 512 : 128, true, accessLog); }
-if (workload.transport() == Transport.PLAIN) {
-// HAProxy splices only what follows its first buffer.
-return new Tuning(16, true, accessLog); }
-return new Tuning(grpc && workload.kib() < 512 ? 512 : 64, false, accessLog);
+        if (proxy.equals(Candidate.NGINX)) {
+            return new Tuning(grpc ? 512 : 128, true, accessLog);
+        }
+        if (workload.transport() == Transport.PLAIN) {
+            // HAProxy splices only what follows its first buffer.
+            return new Tuning(16, true, accessLog);
+        }
+        return new Tuning(grpc && workload.kib() < 512 ? 512 : 64, false, accessLog);
     }
 }

@@ -21,17 +21,20 @@ class ScenariosIT {
     private Path out;
 
     @Test
-void telemetryRunsEverySectionToItsEnd() throws IOException, InterruptedException {
- assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of()))).isTrue();
+    void telemetryRunsEverySectionToItsEnd() throws IOException, InterruptedException {
+        assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of())))
+                .isTrue();
 
- for (var section : List.of("small", "large", "grpc", "latency", "fleet", "minute")) {
-  assertThat(Files.readString(out.resolve(section + ".md"))).contains("| off |", "| on |").doesNotContain("| none |");
- }
- assertThat(Files.readString(out.resolve("sizing.md"))).contains("| 1,000,000 |");
- assertThat(Files.readString(out.resolve("syslog.md"))).doesNotContain("| Usher | failed");
-}
+        for (var section : List.of("small", "large", "grpc", "latency", "fleet", "minute")) {
+            assertThat(Files.readString(out.resolve(section + ".md")))
+                    .contains("| off |", "| on |")
+                    .doesNotContain("| none |");
+        }
+        assertThat(Files.readString(out.resolve("sizing.md"))).contains("| 1,000,000 |");
+        assertThat(Files.readString(out.resolve("syslog.md"))).doesNotContain("| Usher | failed");
+    }
 
-@Test
+    @Test
     void http1MeasuresEveryCandidateOverBothTransports() throws IOException, InterruptedException {
         Http1.run(options(SHORTEST));
 
