@@ -2,8 +2,10 @@ package dev.usher.gateway.data.loop;
 
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
 import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -64,5 +66,16 @@ public final class EventLoops {
 
     public EventLoopState stateOf(EventLoop eventLoop) {
         return Objects.requireNonNull(states.get(eventLoop), "not an event loop of the data plane");
+    }
+
+    /// Opens each event loop's pipe for splicing, unless it is open. Blocks; to be called before a listener is bound.
+    public synchronized void openSplicers() throws IOException {
+        for (var state : states()) {
+            var opened = state.http.loop.splicer == null ? SocketSplicer.open(states().size()) : null;
+            if (opened != null) {
+                state.http.loop.splicer = opened;
+                state.eventLoop.terminationFuture().addListener(_ -> opened.close());
+            }
+        }
     }
 }

@@ -15,14 +15,19 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Access log whose entries are queued, and written in batches by a thread of its own.
 ///
-/// While entries arrive, the thread polls the queue every 5 ms, so that event loops need not wake it each
+/// While entries arrive, the thread polls the queue every 5 to 25 ms, so that event loops need not wake it each
 /// time; after a second without entries it sleeps until one wakes it. *Thread-safe:* a lock-free queue
 /// between writers and thread, and a flag that says whether it sleeps.
 final class AsynchronousAccessLog implements AccessLog {
 
     private static final Logger LOG = System.getLogger(AsynchronousAccessLog.class.getName());
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final int IDLE_POLLS_MAX = 200;
+    private static final long SLOW_POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /// After a smaller batch the thread polls slowly: waking it costs more than writing these lines.
+    private static final int BUSY_BATCH = 256;
+
+    private static final int IDLE_POLLS_MAX = 40;
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
     /// Default limit of entries that wait to be written.
@@ -92,20 +97,21 @@ final class AsynchronousAccessLog implements AccessLog {
         int idlePolls = 0;
         while (true) {
             boolean finalPass = closing;
-            idlePolls = writeQueued() ? 0 : idlePolls + 1;
+            long written = writeQueued();
+            idlePolls = written > 0 ? 0 : idlePolls + 1;
             if (finalPass) {
                 addSuppressedCounts();
                 flush();
                 return;
             }
-            waitForEntries(idlePolls);
+            waitForEntries(idlePolls, written < BUSY_BATCH ? SLOW_POLL_INTERVAL_NANOS : POLL_INTERVAL_NANOS);
         }
     }
 
-    /// Waits 5 ms, so that the next batch is worth writing; after an idle second until an entry is queued.
-    private void waitForEntries(int idlePolls) {
+    /// Waits a little, so that the next batch is worth writing; after an idle second until an entry is queued.
+    private void waitForEntries(int idlePolls, long intervalNanos) {
         if (idlePolls < IDLE_POLLS_MAX) {
-            LockSupport.parkNanos(this, POLL_INTERVAL_NANOS);
+            LockSupport.parkNanos(this, intervalNanos);
             return;
         }
         addSuppressedCounts();
@@ -119,11 +125,11 @@ final class AsynchronousAccessLog implements AccessLog {
 
     /// Writes all queued entries.
     ///
-    /// @return whether there were any
-    private boolean writeQueued() {
-        boolean found = false;
+    /// @return how many there were
+    private long writeQueued() {
+        long found = 0;
         for (var entry = queue.poll(); entry != null; entry = queue.poll()) {
-            found = true;
+            found++;
             long entrySecond = TimeUnit.MILLISECONDS.toSeconds(entry.startedAtMillis());
             if (entrySecond > currentSecond) {
                 if (currentSecond > 0) {

@@ -10,6 +10,7 @@ import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.relay.http.exchange.ClientReads;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
@@ -81,6 +82,7 @@ public final class HttpPipeline {
     }
 
     private void readProxyHeader(ListenerContext listener, Channel channel, Consumer<AdmittedConnection> next) {
+        ClientReads.install(channel, loops.stateOf(channel.eventLoop()).http.loop);
         var peer = ConnectionAdmission.peer(channel);
         if (listener.sendsProxyHeaders(peer)) {
             awaitProxyHeader(listener, channel, client -> next.accept(AdmittedConnection.of(listener, peer, client)));

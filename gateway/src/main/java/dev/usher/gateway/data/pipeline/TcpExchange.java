@@ -18,6 +18,7 @@ import dev.usher.gateway.data.relay.device.MessageAccounting;
 import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
+import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ClientIdentity;
@@ -49,6 +50,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     final TcpRelay relay;
 
     private final TcpExchangeRegistry registry;
+    private final @Nullable SocketSplicer splicer;
     private final Authoriser authoriser;
 
     private final MessageCounters counters;
@@ -104,6 +106,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
                         state.clusters, authenticated, client.settings().protocol()),
                 client.origin());
         this.registry = registry;
+        this.splicer = state.http.loop.splicer;
         this.authoriser = authoriser;
 
         this.client = client;
@@ -117,7 +120,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     private TcpRelay createRelay() {
         if (settings.syslog() == null) {
-            return new ByteRelay(client.connection(), this, listenerSettings.timeouts(), registry.splicer());
+            return new ByteRelay(client.connection(), this, listenerSettings.timeouts(), splicer);
         }
         var inserter = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)

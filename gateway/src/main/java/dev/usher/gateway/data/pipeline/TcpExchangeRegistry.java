@@ -7,13 +7,10 @@ import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.relay.device.UnreadLedger;
-import dev.usher.gateway.data.relay.tcp.SocketSplicer;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import io.netty.channel.EventLoop;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The authorised TCP connections of one event loop. *Confined to that event loop,* except [#openSplicer].
+/// The authorised TCP connections of one event loop. *Confined to that event loop.*
 final class TcpExchangeRegistry implements RelayGroup {
     private static final System.Logger LOG = System.getLogger(TcpExchangeRegistry.class.getName());
 
@@ -35,25 +32,10 @@ final class TcpExchangeRegistry implements RelayGroup {
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
     private long schedules;
-    private volatile @Nullable SocketSplicer splicer;
 
     TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) {
         this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
-    }
-
-    /// Opens the pipe for splicing, unless it is open. To be called before a listener is bound, not on the event loop.
-    void openSplicer(EventLoop eventLoop, int eventLoopCount) throws IOException {
-        var opened = splicer == null ? SocketSplicer.open(eventLoopCount) : null;
-        if (opened != null) {
-            splicer = opened;
-            eventLoop.terminationFuture().addListener(_ -> opened.close());
-        }
-    }
-
-    @Nullable
-    SocketSplicer splicer() {
-        return splicer;
     }
 
     private static void logUnread(EndpointHealth endpoint, long messages) {

@@ -46,9 +46,7 @@ public final class TcpPipeline {
         if (listener.settings().tcp().syslog() != null) {
             UrgentByte.prepare();
         } else if (listener.setup().certificates() == null) {
-            for (var each : registries.entrySet()) {
-                each.getValue().openSplicer(each.getKey().eventLoop, registries.size());
-            }
+            loops.openSplicers();
         }
     }
 

@@ -138,6 +138,8 @@ public final class DataPlane {
         var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
+        } else if (listener.isHttp() && certificates == null) {
+            loops.openSplicers();
         }
         return new BoundListener(listener, loops, () -> bindSocket(listener), predecessor);
     }

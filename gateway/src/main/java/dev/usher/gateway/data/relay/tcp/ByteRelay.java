@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import io.netty.buffer.ByteBuf;

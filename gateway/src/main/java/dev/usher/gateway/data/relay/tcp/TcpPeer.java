@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One end of a relayed TCP connection, with or without TLS: the last handler of its channel. It turns Netty's events
 /// into the few that a relay needs, and reports each end once. *Confined to one event loop.*
-public final class TcpPeer extends ChannelInboundHandlerAdapter {
+public final class TcpPeer extends ChannelInboundHandlerAdapter implements SocketSplicer.End {
     /// `SO_ERROR` of Linux.
     private static final ChannelOption<Integer> PENDING_ERROR = new IntegerUnixChannelOption("SO_ERROR", 1, 4);
 
@@ -66,11 +67,13 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
         listener = next;
     }
 
+    @Override
     public Channel channel() {
         return connected().channel;
     }
 
     /// Writes `data` with the next [#flush], and releases it. A failure is reported as [Listener#onBroken].
+    @Override
     public void write(ByteBuf data) {
         if (closed || outputEnding) {
             data.release();
@@ -79,6 +82,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
         }
     }
 
+    @Override
     public void flush() {
         channel().flush();
     }
@@ -89,6 +93,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     }
 
     /// The bytes that wait to be written.
+    @Override
     public long pendingBytes() {
         var pending = connected == null ? null : channel().unsafe().outboundBuffer();
         return pending == null ? 0 : pending.totalPendingWriteBytes();
@@ -267,13 +272,15 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter {
     }
 
     /// Whether its socket carries the relayed bytes themselves, with no handler in between.
-    boolean isPlainAndOpen() {
+    @Override
+    public boolean isPlainAndOpen() {
         return !closed
                 && channel() instanceof EpollSocketChannel
                 && equals(channel().pipeline().first());
     }
 
-    void fail(Throwable error) {
+    @Override
+    public void fail(Throwable error) {
         if (!closed) {
             closed = true;
             reset();

@@ -14,6 +14,9 @@ public final class ClientConnections {
     /// Time between the ends of two WebSockets that need not end at once.
     private static final long CLOSE_PACE_NANOS = Duration.ofMillis(5).toNanos();
 
+    /// An idle connection skips so many checks in a row. It still has to notice a changed listener.
+    private static final int RESTING_CHECKS = 9;
+
     private final HttpEventLoopState loop;
     private final ArrayList<Registration> connections = new ArrayList<>();
     private int awaitingProxyHeader;
@@ -34,9 +37,14 @@ public final class ClientConnections {
         pendingBytes = 0;
         // Backwards, as a connection may remove itself.
         for (int i = connections.size() - 1; i >= 0; i--) {
-            var connection = connections.get(i).connection;
-            pendingBytes += connection.pendingBytes();
-            connection.checkTimeout(now, memoryShort);
+            var registration = connections.get(i);
+            if (registration.resting && registration.restingChecks > 0 && now - registration.restEndNanos < 0) {
+                registration.restingChecks--;
+                continue;
+            }
+            registration.wake();
+            pendingBytes += registration.connection.pendingBytes();
+            registration.connection.checkTimeout(now, memoryShort);
         }
     }
 
@@ -66,6 +74,9 @@ public final class ClientConnections {
     public List<RelayedExchange> liveExchanges() {
         var live = new ArrayList<RelayedExchange>();
         for (var registration : connections) {
+            if (registration.resting) {
+                continue;
+            }
             registration.connection.forEachExchange(exchange -> {
                 if (exchange.isLive()) {
                     live.add(exchange);
@@ -115,11 +126,28 @@ public final class ClientConnections {
         private final ClientConnection connection;
         private final AcceptedConnection accepted;
         private int index;
+        private boolean resting;
+        private int restingChecks;
+        private long restEndNanos;
 
         private Registration(ClientConnection connection, AcceptedConnection accepted, int index) {
             this.accepted = accepted;
             this.connection = connection;
             this.index = index;
+        }
+
+        /// Spares a connection without exchanges and buffers most checks, until its deadline or [#wake].
+        public void restUntil(long deadlineNanos) {
+            restingChecks = RESTING_CHECKS;
+            restEndNanos = deadlineNanos;
+            resting = true;
+        }
+
+        /// Must be called before the connection starts an exchange or a timeout. Returns whether it was resting.
+        public boolean wake() {
+            boolean was = resting;
+            resting = false;
+            return was;
         }
     }
 

@@ -75,6 +75,10 @@ public final class DownstreamTimeout {
         cause = expiryCause;
     }
 
+    public long deadlineNanos() {
+        return deadlineNanos;
+    }
+
     /// Why the client must go now; null if it may stay.
     ///
     /// @param memoryShort whether buffer memory is short and bytes are buffered for this client

@@ -4,8 +4,10 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
+import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import java.util.ArrayDeque;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The clock, the budgets and the reused heads that the connections of one event loop share. *Confined to one event
 /// loop.*
@@ -32,6 +34,9 @@ public final class HttpEventLoopState {
     /// How many bytes of one HTTP/2 connection may wait for slow Directors.
     public int heldBytesMax;
 
+    /// Null while bytes cannot be spliced. The thread that binds the first plain listener sets it.
+    public volatile @Nullable SocketSplicer splicer;
+
     public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax, BodyCopyBudget bodyCopies) {
         this.bodyCopies = bodyCopies;
         this.ticker = ticker;
@@ -39,6 +44,11 @@ public final class HttpEventLoopState {
         this.heldBytesMax = heldBytesMax;
         this.unfinishedInput = new UnfinishedInputBudget(heldBytesMax);
         this.lastNanos = ticker.nanos();
+    }
+
+    /// The most to read from a client at once, which a stalled connection then holds. Less with little free memory.
+    public int readBytesMax() {
+        return Integer.highestOneBit(Math.clamp(heldBytesMax / 32, 64 << 10, 256 << 10));
     }
 
     /// Reads the clock; every handler does so when it begins to read, so that [#lastNanos] is exact enough for

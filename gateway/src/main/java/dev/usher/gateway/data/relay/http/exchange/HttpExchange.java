@@ -104,6 +104,11 @@ public final class HttpExchange extends RelayedExchange {
         }
     }
 
+    /// The stream to the Director, if nothing else keeps or observes the rest of the body.
+    public @Nullable DirectorStream onlyReaderOfBody() {
+        return request.needsBytes() ? null : director;
+    }
+
     public void observeBody(BodyObserver observer) {
         request.observer = observer;
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 
 /// A connection, or a stream of one, to which bytes are relayed.
 public interface RelaySink {
@@ -13,4 +14,10 @@ public interface RelaySink {
 
     /// Half-closes it after everything that was written: the receiver sees the end of its input.
     void endOutput();
+
+    /// Whether a piece may wait for a slow peer as a slice, which keeps the whole buffer that it arrived in but is
+    /// counted by its own length.
+    static boolean mayKeepSlice(ByteBuf in, int count) {
+        return 4L * count >= Objects.requireNonNullElse(in.unwrap(), in).capacity();
+    }
 }

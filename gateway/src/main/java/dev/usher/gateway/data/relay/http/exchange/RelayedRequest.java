@@ -175,6 +175,11 @@ final class RelayedRequest implements BodySink {
         }
     }
 
+    /// Whether the body is held or observed.
+    boolean needsBytes() {
+        return held || observer != null;
+    }
+
     boolean usesBudget() {
         return budgetBytes > 0;
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http.h1;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ClientReads;
 import dev.usher.gateway.data.relay.http.exchange.ClientStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
@@ -15,6 +16,7 @@ import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,8 @@ final class Http1ClientStream implements ClientStream {
     private final ClientConnectionContext context;
     final HttpOutputBuffer output;
     final ChannelReading reading;
+    private final @Nullable BodySplicer splicer;
+    private final BodyGatherer gatherer;
 
     /// Null between two requests.
     @Nullable
@@ -47,6 +51,9 @@ final class Http1ClientStream implements ClientStream {
         this.context = context;
         this.output = new HttpOutputBuffer(channel);
         this.reading = new ChannelReading(channel);
+        var reads = ClientReads.install(channel, context.loop());
+        this.splicer = BodySplicer.of(context, reads, channel);
+        this.gatherer = new BodyGatherer(context.loop(), reads, channel);
     }
 
     /// Starts the exchange for the head that was parsed last. `in` has what came after that head.
@@ -68,6 +75,9 @@ final class Http1ClientStream implements ClientStream {
     }
 
     private HttpExchange createExchange(long startedNanos, long headCompleteNanos) {
+        if (splicer != null) {
+            splicer.stop();
+        }
         var request = context.loop().requestHead;
         expectsContinue = request.expectContinue;
         http10 = request.isHttp10;
@@ -109,9 +119,46 @@ final class Http1ClientStream implements ClientStream {
                 if (current.waitsForConnection()) {
                     reading.set(false);
                 }
+                if (splicer != null) {
+                    splicer.plan(current, body);
+                }
             }
-            case COMPLETE -> connection.enter(DownstreamState.RESPONSE);
+            case COMPLETE -> {
+                gatherer.onRequestEnd(in.isReadable());
+                connection.enter(DownstreamState.RESPONSE);
+            }
             case MALFORMED -> current.reject(RejectionCause.BAD_REQUEST, body.brokenRule().text);
+        }
+    }
+
+    /// Sends what was read in this turn, unless it can go together with more of its body.
+    void onReadComplete() {
+        var current = uploading();
+        if (current != null && splicer != null && splicer.move(current, body) && current.isLive()) {
+            relayRequestBody(Unpooled.EMPTY_BUFFER, current);
+        }
+        if (uploading() == null || responseStarted()) {
+            gatherer.stop();
+            flushToDirector();
+        } else if (!gatherer.await(body) || expectsContinue) {
+            flushToDirector();
+        }
+    }
+
+    /// The exchange whose body is the next thing to be read from the socket.
+    private @Nullable HttpExchange uploading() {
+        return connection.state() == DownstreamState.BODY
+                        && !reading.paused()
+                        && connection.input.isEmpty()
+                        && exchange instanceof HttpExchange current
+                ? current
+                : null;
+    }
+
+    /// Passes on what a slow client has sent so far.
+    void stopGathering() {
+        if (gatherer.stop()) {
+            flushToDirector();
         }
     }
 
@@ -265,6 +312,9 @@ final class Http1ClientStream implements ClientStream {
     public void onExchangeEnd() {
         if (connection.state() == DownstreamState.CLOSED) {
             return;
+        }
+        if (splicer != null && body.remaining() > 0) {
+            splicer.stop();
         }
         if (!keepAlive) {
             exchange = null;

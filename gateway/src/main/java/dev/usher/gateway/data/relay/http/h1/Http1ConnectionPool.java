@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// and exchanges seldom get one that the Director is about to close. *Confined to one event loop.*
 public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
+    /// So many idle connections may stay for as long as the Director has shown to be safe.
+    private static final int KEPT_LONGER_MAX = 64;
+
     private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
+    private final KeepAliveProbe keepAlive = new KeepAliveProbe();
 
     public Http1ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
         super(loop, endpoint, limits);
@@ -22,6 +26,9 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     @Override
     public void connect(Duration timeout, ConnectCallback callback) {
         var connection = takeIdle();
+        if (connection == null && isFull()) {
+            keepAlive.forget();
+        }
         if (connection != null) {
             callback.onConnected(connection);
         } else if (isFull()) {
@@ -57,7 +64,9 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
             }
             connection.channel().closeFuture().addListener(_ -> {
                 openCount--;
-                idle.remove(connection);
+                if (idle.remove(connection)) {
+                    keepAlive.forget();
+                }
             });
             callback.onConnected(connection);
         });
@@ -71,19 +80,33 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
             connection.idleSinceNanos = loop.lastNanos();
             idle.addLast(connection);
         } else {
+            if (!connection.channel().isActive()) {
+                keepAlive.forget();
+            }
             connection.channel().close();
         }
     }
 
     @Override
     public void closeExpired() {
-        while (!idle.isEmpty() && hasExpired(idle.getFirst().idleSinceNanos)) {
-            idle.removeFirst().channel().close();
+        long now = loop.ticker.nanos();
+        keepAlive.check(now);
+        while (!idle.isEmpty()
+                && hasExpired(idle.getFirst().idleSinceNanos)
+                && (idle.size() > KEPT_LONGER_MAX || now - idle.getFirst().idleSinceNanos >= keepAlive.safeNanos())) {
+            var expired = idle.removeFirst();
+            // Servers have another timeout for a connection's first request.
+            if (expired.hadRequest()) {
+                keepAlive.retire(expired.channel(), expired.idleSinceNanos);
+            } else {
+                expired.channel().close();
+            }
         }
     }
 
     @Override
     public void closeIdle() {
+        keepAlive.forget();
         while (!idle.isEmpty()) {
             idle.removeFirst().channel().close();
         }

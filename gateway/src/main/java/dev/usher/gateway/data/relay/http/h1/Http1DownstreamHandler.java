@@ -69,6 +69,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
         context.loop().readClock();
+        wake();
         input.onRead(in);
     }
 
@@ -81,6 +82,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     /// Changes the state, and starts its timeout.
     void enter(DownstreamState next) {
         state = next;
+        wake();
         switch (next) {
             case HEAD, BODY, WEB_SOCKET, LINGER -> timeout.startIdleTimeout();
             case RESPONSE -> timeout.startResponseTimeout(stream().responseStarted());
@@ -95,6 +97,12 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
                 || state == DownstreamState.WEB_SOCKET
                 || state == DownstreamState.RESPONSE && stream().responseStarted()) {
             timeout.startIdleTimeout();
+        }
+    }
+
+    private void wake() {
+        if (registration != null) {
+            registration.wake();
         }
     }
 
@@ -186,12 +194,16 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public void checkTimeout(long now, boolean memoryShort) {
+        stream().stopGathering();
         var exchange = stream().exchange;
         if (exchange != null) {
             exchange.checkDeadlines(now);
         }
         var expired = timeout.expired(now, memoryShort && pendingBytes() > 0);
         if (expired == null) {
+            if (state == DownstreamState.HEAD && input.hadRequest() && pendingBytes() == 0) {
+                Objects.requireNonNull(registration).restUntil(timeout.deadlineNanos());
+            }
             return;
         }
         switch (state) {
@@ -218,7 +230,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        stream().flushToDirector();
+        stream().onReadComplete();
         ctx.fireChannelReadComplete();
     }
 

@@ -59,6 +59,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     private boolean otherProtocol;
     private boolean reused;
     private boolean connectionBroken;
+    private boolean writing;
 
     /// Since when the connection has been idle in its pool.
     long idleSinceNanos;
@@ -74,6 +75,10 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     private ChannelReading reading() {
         return Objects.requireNonNull(reading, "not connected");
+    }
+
+    boolean hadRequest() {
+        return reused;
     }
 
     Channel channel() {
@@ -100,7 +105,16 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     public void write(ByteBuf in, int count) {
-        output().write(in, count);
+        // Pausing the client and resuming it would take two system calls, so the socket gets its chance first.
+        writing = !output().isBehind();
+        try {
+            output().write(in, count);
+        } finally {
+            writing = false;
+        }
+        if (!output().isBehind() && !isWritable() && pendingBytes() > loop.readBytesMax() / 4 * 5) {
+            flush();
+        }
     }
 
     @Override
@@ -111,6 +125,9 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     @Override
     public void flush() {
         output().flush();
+        if (!isWritable() && exchange != null) {
+            exchange.setClientReading(false);
+        }
     }
 
     @Override
@@ -279,7 +296,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (exchange != null) {
+        if (exchange != null && !writing) {
             exchange.setClientReading(ctx.channel().isWritable());
         }
         ctx.fireChannelWritabilityChanged();

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.h1;
 
+import dev.usher.gateway.data.relay.http.exchange.RelaySink;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
@@ -24,6 +25,9 @@ final class HttpOutputBuffer implements BodySink {
     private @Nullable ByteBuf lastPiece;
     private boolean chunked;
     private boolean messageStarted;
+
+    /// Whether the socket has left something of the last flush, so that further pieces may wait for long.
+    private boolean behind;
 
     HttpOutputBuffer(Channel channel) {
         this.channel = channel;
@@ -58,7 +62,9 @@ final class HttpOutputBuffer implements BodySink {
         if (chunked) {
             writeChunkSize(ensureWritable(16), count);
         }
-        if (count <= COPIED_MAX && (lastPiece != null || !fills(in, count))) {
+        if (count <= COPIED_MAX
+                ? lastPiece != null || !fills(in, count)
+                : behind && !RelaySink.mayKeepSlice(in, count)) {
             ensureWritable(count + 2).writeBytes(in, count);
         } else {
             writeLastPiece();
@@ -84,10 +90,15 @@ final class HttpOutputBuffer implements BodySink {
         }
     }
 
+    boolean isBehind() {
+        return behind;
+    }
+
     /// Sends everything.
     void flush() {
         writeLastPiece();
         channel.flush();
+        behind = pendingBytes() > 0;
     }
 
     /// Discards what was not yet passed to the connection.
@@ -103,6 +114,10 @@ final class HttpOutputBuffer implements BodySink {
 
     /// Number of bytes passed to the connection and not sent yet.
     long pendingBytes() {
+        return pendingBytes(channel);
+    }
+
+    static long pendingBytes(Channel channel) {
         var buffer = channel.unsafe().outboundBuffer();
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }

@@ -60,13 +60,18 @@ final class ProxiedMessageBody {
         }
         int count = (int) Math.min(remaining, available);
         out.write(in, count);
-        receivedBytes += count;
-        remaining -= count;
+        advance(count);
         if (remaining > 0) {
             return Progress.INCOMPLETE;
         }
         out.end(BodySink.NO_TRAILER);
         return Progress.COMPLETE;
+    }
+
+    /// Counts bytes that were relayed.
+    void advance(long count) {
+        receivedBytes += count;
+        remaining -= count;
     }
 
     /// The rule that a malformed body has broken; only a chunked body can be malformed.

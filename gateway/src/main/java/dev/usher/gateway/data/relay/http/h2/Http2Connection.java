@@ -117,6 +117,13 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
         }
     }
 
+    /// Offers the socket the full buffers after data was written. If it takes them, the next data need not be queued.
+    void sendIfFull() {
+        if (!channel().isWritable() && !flow.hasBlocked()) {
+            channel().flush();
+        }
+    }
+
     void flushExchanges() {
         for (int i = 0; i < unflushed.size(); i++) {
             flushOtherSide(unflushed.get(i));

@@ -131,6 +131,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
 
     @Override
     void read(ByteBuf in) {
+        wake();
         while (prefaceBytes < Http2FrameWriter.PREFACE.length() && in.isReadable()) {
             if (in.readByte() != Http2FrameWriter.PREFACE.charAt(prefaceBytes++)) {
                 closeWithError(Http2Error.PROTOCOL_ERROR, "not the HTTP/2 connection preface");
@@ -348,6 +349,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     public void closeWhenIdle() {
         if (!closing() && goAwayNanos == 0) {
+            wake();
             goAwayNanos = loop.ticker.nanos();
             writer().writeGoAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "");
             writer().writePing(false, GOAWAY_PING);
@@ -406,6 +408,14 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             }
             closeWithError(
                     Http2Error.NO_ERROR, withinHeaders ? "headers incomplete for too long" : "idle for too long");
+        } else if (streams.isEmpty() && goAwayNanos == 0 && !reader.withinHeaders() && pendingBytes() == 0) {
+            Objects.requireNonNull(registration).restUntil(timeout.deadlineNanos());
+        }
+    }
+
+    private void wake() {
+        if (Objects.requireNonNull(registration).wake()) {
+            lastProgressNanos = loop.lastNanos();
         }
     }
 

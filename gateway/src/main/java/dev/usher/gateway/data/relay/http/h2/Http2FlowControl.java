@@ -74,6 +74,10 @@ final class Http2FlowControl {
         return sendWindow > 0;
     }
 
+    boolean hasBlocked() {
+        return !blocked.isEmpty();
+    }
+
     void addBlocked(Http2Stream stream) {
         blocked.add(stream);
     }

@@ -135,6 +135,8 @@ abstract class Http2Stream implements RelaySink {
                 connection.flow.addBlocked(this);
                 onWritabilityChange(false);
             }
+        } else if (count > 0) {
+            connection.sendIfFull();
         }
     }
 
@@ -142,7 +144,7 @@ abstract class Http2Stream implements RelaySink {
     /// more memory than it is counted with.
     private void enqueue(ByteBuf in, int count) {
         var last = shortPieces;
-        if (count >= COPIED_MAX) {
+        if (count >= COPIED_MAX && RelaySink.mayKeepSlice(in, count)) {
             shortPieces = null;
             queue.add(in.readRetainedSlice(count));
         } else if (last != null && last.writableBytes() >= count) {

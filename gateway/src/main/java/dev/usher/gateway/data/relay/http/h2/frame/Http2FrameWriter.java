@@ -22,6 +22,7 @@ public final class Http2FrameWriter {
     private static final int HEADER_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH;
     private static final int SMALL_BUFFER = 2 * 1024;
     private static final int LARGE_BUFFER = 32 * 1024;
+    private static final int BULK_BUFFER = 128 * 1024;
 
     private final Channel channel;
     private final Http2FlushQueue flushQueue;
@@ -146,7 +147,8 @@ public final class Http2FrameWriter {
             return current;
         }
         passOn();
-        var next = channel.alloc().directBuffer(Math.max(current == null ? SMALL_BUFFER : LARGE_BUFFER, count));
+        int size = count > PAYLOAD_MAX / 2 ? BULK_BUFFER : LARGE_BUFFER;
+        var next = channel.alloc().directBuffer(Math.max(current == null ? SMALL_BUFFER : size, count));
         buffer = next;
         return next;
     }

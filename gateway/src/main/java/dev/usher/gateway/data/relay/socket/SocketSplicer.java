@@ -1,9 +1,10 @@
-package dev.usher.gateway.data.relay.tcp;
+package dev.usher.gateway.data.relay.socket;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Errors;
@@ -46,6 +47,25 @@ public final class SocketSplicer implements AutoCloseable {
     private final FileDescriptor pipeOutput;
     private final FileDescriptor pipeInput;
 
+    /// A connection whose bytes may be spliced.
+    public interface End {
+
+        Channel channel();
+
+        /// Whether its bytes are those of an open socket of the native transport.
+        boolean isPlainAndOpen();
+
+        /// Bytes written and not sent yet.
+        long pendingBytes();
+
+        /// Takes over `data`.
+        void write(ByteBuf data);
+
+        void flush();
+
+        void fail(Throwable error);
+    }
+
     private SocketSplicer(int eventLoops) throws IOException {
         this.pipeBytes = Integer.highestOneBit(Math.clamp((32 << 20) / eventLoops, 64 << 10, 1 << 20));
         var linker = Linker.nativeLinker();
@@ -81,15 +101,25 @@ public final class SocketSplicer implements AutoCloseable {
         }
     }
 
-    /// Moves what has arrived from `from`, as long as `to` takes it at once. An error is reported to its peer's
-    /// listener.
+    /// Moves what has arrived from `from`, as long as `to` takes it at once. An error is reported to its end.
     ///
     /// @param count gets the number of bytes of each read
-    void move(TcpPeer from, TcpPeer to, LongConsumer count) {
+    public void move(End from, End to, LongConsumer count) {
+        move(from, to, Long.MAX_VALUE, pipeBytes, count);
+    }
+
+    /// @param bytesMax what follows these bytes stays in the socket
+    /// @param readBytesMax the most that may be left waiting for `to`
+    public void move(End from, End to, long bytesMax, int readBytesMax, LongConsumer count) {
+        long rest = bytesMax;
         for (int round = 0;
-                round < ROUNDS_MAX && from.isPlainAndOpen() && to.isPlainAndOpen() && to.pendingBytes() == 0;
+                round < ROUNDS_MAX
+                        && rest > 0
+                        && from.isPlainAndOpen()
+                        && to.isPlainAndOpen()
+                        && to.pendingBytes() == 0;
                 round++) {
-            long read = splice(descriptor(from), pipeInput.intValue(), pipeBytes);
+            long read = splice(descriptor(from), pipeInput.intValue(), Math.min(rest, readBytesMax));
             if (read <= 0) {
                 // Netty finds the end of the input itself, but the kernel reports an error only once.
                 failOnError(from, read);
@@ -99,11 +129,12 @@ public final class SocketSplicer implements AutoCloseable {
             if (written < read) {
                 writeRest(to, (int) (read - Math.max(0, written)), written);
             }
+            rest -= read;
             count.accept(read);
         }
     }
 
-    private void writeRest(TcpPeer to, int bytes, long spliceResult) {
+    private void writeRest(End to, int bytes, long spliceResult) {
         ByteBuf rest = null;
         try {
             rest = to.channel().alloc().directBuffer(bytes, bytes);
@@ -119,7 +150,7 @@ public final class SocketSplicer implements AutoCloseable {
             ReferenceCountUtil.release(rest);
             // The next connection must not get these bytes.
             emptyPipe();
-            to.fail(error);
+            to.fail(error instanceof IOException ? new IllegalStateException("pipe: " + error) : error);
             return;
         }
         failOnError(to, spliceResult);
@@ -135,13 +166,13 @@ public final class SocketSplicer implements AutoCloseable {
         }
     }
 
-    private static void failOnError(TcpPeer peer, long result) {
+    private static void failOnError(End peer, long result) {
         if (result < 0 && result != -EAGAIN) {
             peer.fail(Errors.newIOException("splice", (int) result));
         }
     }
 
-    private static int descriptor(TcpPeer peer) {
+    private static int descriptor(End peer) {
         return ((EpollSocketChannel) peer.channel()).fd().intValue();
     }
 

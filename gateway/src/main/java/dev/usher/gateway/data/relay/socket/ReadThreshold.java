@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.relay.socket;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
+
+/// Has the kernel gather bytes before it wakes the event loop for one socket (`SO_RCVLOWAT`). The end of the input, an
+/// error and a full socket buffer still wake it. *Confined to one event loop.*
+public final class ReadThreshold {
+
+    private static final ChannelOption<Integer> SO_RCVLOWAT = new IntegerUnixChannelOption("SO_RCVLOWAT", 1, 18);
+
+    /// Before 4.18, Linux waits even if the bytes cannot fit into the socket's buffer.
+    private static final boolean OLD_KERNEL = System.getProperty("os.version").matches("([23]|4\\.(\\d|1[0-7]))\\D.*");
+
+    private final Channel channel;
+    private boolean usable;
+    private int bytes = 1;
+
+    public ReadThreshold(Channel channel) {
+        this.channel = channel;
+        this.usable = !OLD_KERNEL && channel instanceof EpollSocketChannel;
+    }
+
+    /// Does nothing where the system lacks the option.
+    public void set(int newBytes) {
+        if (usable && newBytes != bytes && channel.isOpen()) {
+            try {
+                channel.config().setOption(SO_RCVLOWAT, newBytes);
+                bytes = newBytes;
+            } catch (ChannelException closedOrUnsupported) {
+                usable = false;
+            }
+        }
+    }
+
+    /// What has been gathered is read soon.
+    public void clear() {
+        set(1);
+    }
+
+    public boolean isSet() {
+        return bytes > 1;
+    }
+}
