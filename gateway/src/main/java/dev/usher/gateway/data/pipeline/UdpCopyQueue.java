@@ -9,6 +9,7 @@ import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramCopy;
+import dev.usher.gateway.data.relay.datagram.DatagramDrop;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
@@ -142,13 +143,8 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
 
     /// The relay counts all but the single datagrams that it refuses.
     @Override
-    public void onDropped(
-            @Nullable RoutedExchange routed,
-            @Nullable IpAddress source,
-            RejectionCause cause,
-            int datagrams,
-            @Nullable String detail) {
-        if (routed == null) {
+    public void onDropped(DatagramDrop drop) {
+        if (drop.routed() == null) {
             counters.dropOffered();
         }
     }

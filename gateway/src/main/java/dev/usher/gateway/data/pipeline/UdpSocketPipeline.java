@@ -20,6 +20,7 @@ import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramCopy;
+import dev.usher.gateway.data.relay.datagram.DatagramDrop;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
@@ -207,15 +208,10 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
-    public void onDropped(
-            @Nullable RoutedExchange routed,
-            @Nullable IpAddress source,
-            RejectionCause cause,
-            int datagrams,
-            @Nullable String detail) {
-        listener.meters.rejected(cause, datagrams);
-        var text = datagrams == 1 ? detail : datagrams + " datagrams" + (detail == null ? "" : ": " + detail);
-        logEvent(routed == null ? route : routed, source == null ? SEVERAL_SOURCES : source, null, cause, text);
+    public void onDropped(DatagramDrop drop) {
+        listener.meters.rejected(drop.cause(), drop.datagrams());
+        var source = Objects.requireNonNullElse(drop.source(), SEVERAL_SOURCES);
+        logEvent(drop.routed() == null ? route : drop.routed(), source, null, drop.cause(), drop.text());
     }
 
     @Override

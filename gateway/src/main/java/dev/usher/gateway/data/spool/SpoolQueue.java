@@ -72,6 +72,16 @@ public final class SpoolQueue {
         return disk.hasRoom(closing);
     }
 
+    /// Whether it lacks room for longer than the next write takes.
+    public boolean isFull() {
+        return !isWritable() || disk.usedBytes.get() + disk.pendingBytes.get() >= disk.sizeBytes;
+    }
+
+    /// Of all queues of the spool together.
+    public long sizeBytes() {
+        return disk.sizeBytes;
+    }
+
     /// Whether the disk took the last write, so that a batch would be stored even if it has no room.
     public boolean isWritable() {
         return disk.writeFault == null;

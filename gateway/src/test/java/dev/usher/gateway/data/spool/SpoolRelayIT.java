@@ -232,7 +232,7 @@ class SpoolRelayIT {
         try (var gateway = start(UDP, FreePorts.reserveConsecutive(1))) {
             gateway.setHealth("a", DirectorHealth.UP);
             device.send(gateway, "a");
-            await("the port is closed", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 1);
+            await("the port is closed", () -> gateway.directorState("a").failures() > 0);
 
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
 
@@ -287,12 +287,12 @@ class SpoolRelayIT {
     }
 
     @Test
-    void datagramsThatAreGivenUpAfterFiveFailuresAreCounted() {
+    void datagramsAreNotGivenUpHoweverOftenDirectorsFail() {
         time.setSpeed(0);
         try (var gateway = start(UDP, collector.port())) {
             device.send(gateway, "a");
             await("it is spooled", () -> status(gateway).messages() == 1);
-            for (int attempt = 0; attempt < 15 && gateway.messages(Outcome.POSSIBLY_LOST) == 0; attempt++) {
+            for (int attempt = 0; attempt < 6; attempt++) {
                 gateway.setHealth("a", DirectorHealth.UP);
                 collector.await(attempt);
                 gateway.publish(same -> same);
@@ -303,9 +303,11 @@ class SpoolRelayIT {
                 gateway.awaitReauthorised();
             }
 
+            gateway.setHealth("a", DirectorHealth.UP);
+            collector.await(6);
             awaitEmpty(gateway);
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
-            assertThat(gateway.ledger().possiblyLost()).isOne();
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.ledger().confirmed()).isOne();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.JavaProcess;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
@@ -83,6 +84,28 @@ class UdpSourceAddressIT {
         var datagram = relayOne("source_address: transparent", "message");
 
         assertThat(datagram).isEqualTo(new UdpPeer.Datagram("message", new InetSocketAddress(DEVICE, 40_000)));
+    }
+
+    @Test
+    void whatTheKernelRefusesIsSpooledAndReplayedFromTheDevice(@TempDir Path folder) {
+        var time = new ScaledTicker(1);
+        var options = TestGatewayOptions.with().dataDir(folder).ticker(time);
+        try (var device = in("dev", () -> new UdpPeer(DEVICE, 40_000));
+                var director = in("dir", () -> new UdpPeer(DIRECTOR, PORT));
+                var gateway = gateway(options, "source_address: transparent, spool: {}")) {
+            device.send(ASKED, "1");
+            director.await(0);
+            run("gw", "ip route add prohibit " + DIRECTOR);
+            try {
+                device.send(ASKED, "2");
+                time.setSpeed(10);
+                await("it is spooled", () -> gateway.ledger().spooled() == 1);
+            } finally {
+                run("gw", "ip route del prohibit " + DIRECTOR);
+            }
+
+            assertThat(director.await(1)).isEqualTo(new UdpPeer.Datagram("2", device.address()));
+        }
     }
 
     @Test
@@ -174,11 +197,13 @@ class UdpSourceAddressIT {
         }
     }
 
-    /// Its event loops are started in the namespace, and so stay there.
     private TestGateway gateway(String yaml) {
-        var options = TestGatewayOptions.with()
-                .director("a", PORT)
-                .listener("protocol: udp, address: '0.0.0.0:514', " + yaml);
+        return gateway(TestGatewayOptions.with(), yaml);
+    }
+
+    /// Its event loops are started in the namespace, and so stay there.
+    private TestGateway gateway(TestGatewayOptions options, String yaml) {
+        options.director("a", PORT).listener("protocol: udp, address: '0.0.0.0:514', " + yaml);
         var gateway = in("gw", options::start);
         gateway.changeDirector(
                 "a",

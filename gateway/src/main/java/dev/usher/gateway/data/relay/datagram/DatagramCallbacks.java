@@ -69,17 +69,7 @@ public interface DatagramCallbacks {
     /// The endpoint's port is closed, or its host cannot be found or reached.
     void onUnreachable(EndpointHealth endpoint, String reason);
 
-    /// Datagrams are not relayed.
-    ///
-    /// @param routed null for a refusal of the source that was checked last
-    /// @param source null if they are those of several sources
-    /// @param detail explains the cause to people; null if there is nothing to add
-    void onDropped(
-            @Nullable RoutedExchange routed,
-            @Nullable IpAddress source,
-            RejectionCause cause,
-            int datagrams,
-            @Nullable String detail);
+    void onDropped(DatagramDrop drop);
 
     /// The templates of an exporter were forgotten, as `director` was the second to fail after getting them.
     void onReplayAbandoned(IpAddress source, DirectorName director);

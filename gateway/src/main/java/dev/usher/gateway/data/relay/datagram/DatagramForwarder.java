@@ -11,6 +11,7 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class DatagramForwarder {
     /// How many Directors one flush tries; the next periodic run goes on.
     private static final int ATTEMPTS_MAX = 4;
 
+    private static final String NOT_SENT = "the kernel did not send the datagram";
     private static final long FIRST_CHECKS_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final DatagramRelayContext context;
@@ -151,6 +153,10 @@ final class DatagramForwarder {
             // They would overflow the receive buffer of the first Director that returns, and be lost uncounted.
             drop(queue.size(), waitCause(), openFailure);
         }
+        if (openFailure != null && context.hasSpool() && hasQueued() && hasForeignIpVersion()) {
+            // They would hold up the spool for ever.
+            drop(queue.size(), waitCause(), openFailure);
+        }
         if (spill != null
                 && hasQueued()
                 && (context.closing
@@ -158,6 +164,18 @@ final class DatagramForwarder {
                         || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos))) {
             spill(false);
         }
+    }
+
+    /// Whether no Director can be reached from the Device's address.
+    private boolean hasForeignIpVersion() {
+        var device = session == null ? null : session.transparentAddress();
+        var selectable = directors().selectable();
+        return device != null
+                && !selectable.isEmpty()
+                && selectable.stream()
+                        .map(each -> HostLookup.of(each.address().host()).address())
+                        .allMatch(address -> address != null
+                                && address instanceof Inet6Address != device.getAddress() instanceof Inet6Address);
     }
 
     private boolean isTargetDown() {
@@ -217,7 +235,11 @@ final class DatagramForwarder {
 
     /// Sends what has waited for a Director if there are options among it, which the exporter's other sessions need.
     void sendWaitingOptionsBeside(DirectorSocket other) {
-        if (templates != null && templates.findsOptions(queue) && replayBeside(other) && socket != null) {
+        if (templates != null
+                && !isBehindSpool()
+                && templates.findsOptions(queue)
+                && replayBeside(other)
+                && socket != null) {
             send(socket);
         }
     }
@@ -225,8 +247,12 @@ final class DatagramForwarder {
     private void send(DirectorSocket current) {
         while (hasQueued() && current.isWritable()) {
             int sent = current.write(queue);
-            if (sent == DirectorSocket.REJECTED) {
-                drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, "the kernel did not send the datagram");
+            if (sent == DirectorSocket.REJECTED && context.hasSpool()) {
+                // Its size was checked, so the cause may pass: a firewall, a route or a lack of memory.
+                current.close(false);
+                openFailure = NOT_SENT;
+            } else if (sent == DirectorSocket.REJECTED) {
+                drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, NOT_SENT);
             } else if (sent > 0) {
                 current.onSent(sent);
                 context.countReceived();
@@ -241,14 +267,18 @@ final class DatagramForwarder {
     /// @return whether it has a writable socket to a Director that may be selected
     private boolean connect() {
         var directors = directors();
-        if (socket != null && !(socket.isOpen() && directors.isSelectable(socket.endpoint()))) {
+        if (socket != null
+                && !(socket.isOpen() && directors.isSelectable(socket.endpoint()) && !isShunned(socket.endpoint()))) {
             leave();
+        }
+        if (socket == null && wouldOvertake()) {
+            return false;
         }
         if (socket == null && openFailure == null) {
             var target = target();
             var endpoint = target != null && directors.isSelectable(target) ? target : pick(directors);
             preferred = null;
-            if (endpoint != null) {
+            if (endpoint != null && !isShunned(endpoint)) {
                 if (exporter != null && !endpoint.equals(target)) {
                     exporter.moveTo(endpoint);
                 }
@@ -256,6 +286,17 @@ final class DatagramForwarder {
             }
         }
         return socket != null && socket.isWritable();
+    }
+
+    /// A silent Director is selected if no other answers, but a spool is safer.
+    private boolean isShunned(EndpointHealth endpoint) {
+        return context.hasSpool() && DirectorSocket.hasFailed(endpoint);
+    }
+
+    /// Whether datagrams that a failed Director has got must be sent again first.
+    private boolean wouldOvertake() {
+        context.sent.spoolUnread();
+        return context.replays ? context.failed != null : isBehindSpool();
     }
 
     /// A new exporter waits for the first health checks, as its Director may be among those that have had none.
@@ -333,7 +374,7 @@ final class DatagramForwarder {
         }
         openFailure = null;
         flush();
-        boolean expires = context.settings.spool() == null || context.closing;
+        boolean expires = !context.hasSpool() || context.closing;
         if (expires
                 && hasQueued()
                 && context.nowNanos - waitingSinceNanos
@@ -346,9 +387,9 @@ final class DatagramForwarder {
     /// @param datagrams how many the Director may not have read
     void onDirectorFailed(DirectorSocket failed, long datagrams) {
         context.failed = failed.endpoint();
-        context.sent.onFailed(failed.endpoint(), context.nowNanos);
+        context.sent.onFailed(failed.endpoint());
         context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
-        context.sent.onPossiblyLost(datagrams);
+
         if (session != null) {
             session.countLost(datagrams);
         }
@@ -386,6 +427,14 @@ final class DatagramForwarder {
         }
     }
 
+    /// Frees its open file until it has something to send again.
+    void closeSocket() {
+        if (socket != null) {
+            socket.closeEarly();
+            socket = null;
+        }
+    }
+
     private void drop(int count, RejectionCause cause, @Nullable String detail) {
         remove(count);
         IpAddress source = null;
@@ -401,8 +450,9 @@ final class DatagramForwarder {
         int rest = count;
         while (spill != null && rest > 0) {
             var batch = spill.copyFirst(rest, true, 0);
-            context.sent.add(new SentDatagrams.Entry(
-                    endpoint, directors(), spill.queue(directors()), batch, neededTemplates(), context.nowNanos));
+            context.sent
+                    .to(endpoint, spill.queue(directors()), directors())
+                    .add(spill.firstSender(), batch, neededTemplates());
             remove(batch.messages());
             rest -= batch.messages();
         }

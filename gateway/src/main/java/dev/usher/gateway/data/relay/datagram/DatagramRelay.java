@@ -58,7 +58,7 @@ public final class DatagramRelay {
     }
 
     public QueueReplay newReplay(SpoolReader reader, ReplayFiles files) {
-        return new DatagramReplay(context.forReplay(), reader, files);
+        return new DatagramReplay(context, reader, files);
     }
 
     private int readRound() {
@@ -137,7 +137,7 @@ public final class DatagramRelay {
     }
 
     private void refuse(SessionKey key, RejectionCause cause, @Nullable String detail) {
-        context.callbacks.onDropped(null, key.source(), cause, 1, detail);
+        context.callbacks.onDropped(new DatagramDrop(null, key.source(), cause, 1, detail));
     }
 
     private void relay(DatagramSession session, ByteBuf datagram, int index) {

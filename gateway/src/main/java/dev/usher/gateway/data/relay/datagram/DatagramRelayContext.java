@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What the sessions and queues of one listening socket share. *Confined to one event loop,* except the constructor.
 public final class DatagramRelayContext {
-    private static final Duration UNREAD_MIN = Duration.ofSeconds(3);
-    /// A Director that hangs passes a `tcp` check, so nothing shows when it stopped reading.
-    private static final Duration UNREAD_MIN_WITH_TCP_CHECK = Duration.ofMinutes(1);
 
     final ListenerSettings listener;
     final UdpListenerSettings settings;
@@ -54,17 +50,20 @@ public final class DatagramRelayContext {
     final List<DatagramForwarder> unflushed = new ArrayList<>();
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
-    /// The last datagrams of sockets that are closed.
+    /// The last datagrams of sockets that are closed; with a spool, those that cannot be sent again.
     final UnreadLedger unread;
     /// Has only addresses that have a session, and none without `flow`.
     final Map<IpAddress, FlowExporter> exporters = new HashMap<>();
+
+    /// How many datagrams a replay has sent to each endpoint; the replay empties it.
+    final Map<EndpointHealth, Long> replayed = new HashMap<>();
 
     /// The time of the current event.
     long nowNanos;
     /// Of all queues together.
     long queuedBytes;
     /// For how long a Director that has stopped reading may still be shown as healthy.
-    Duration unreadWindow = UNREAD_MIN;
+    Duration unreadWindow = SentDatagrams.UNREAD_MIN;
 
     /// Whether the socket is no longer read.
     boolean closing;
@@ -109,10 +108,10 @@ public final class DatagramRelayContext {
             DatagramCounters counters) {
         this.listener = listener;
         this.settings = settings;
-        this.sent = new SentDatagrams(settings.queueBytes() / 2, DirectorSocket::hasFailed, messages.ledger);
-        this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, lost) -> sent.onPossiblyLost(lost));
+        this.unread = new UnreadLedger(DirectorSocket::hasFailed, (_, _) -> {});
         this.socket = socket;
         this.port = socket.localAddress().getPort();
+        this.sent = new SentDatagrams(settings.queueBytes(), port, messages, unread, DirectorSocket::hasFailed);
         this.eventLoop = eventLoop;
         var buffers = DatagramBuffers.of(eventLoop);
         this.reader = buffers.reader();
@@ -157,15 +156,9 @@ public final class DatagramRelayContext {
     /// Takes the longest time that any of `routes` needs.
     void updateUnreadWindow(Collection<DirectorSelector> routes) {
         unreadWindow = routes.stream()
-                .map(directors -> unreadWindow(directors.healthSettings()))
+                .map(directors -> SentDatagrams.unreadWindow(directors.healthSettings()))
                 .max(Comparator.naturalOrder())
                 .orElse(unreadWindow);
-    }
-
-    private static Duration unreadWindow(HealthSettings health) {
-        var byChecks = health.interval().plus(health.timeout()).multipliedBy(health.unhealthyAfter() + 1L);
-        var least = health.check() == HealthSettings.CheckKind.TCP ? UNREAD_MIN_WITH_TCP_CHECK : UNREAD_MIN;
-        return byChecks.compareTo(least) > 0 ? byChecks : least;
     }
 
     MessageAccounting accounting(DirectorSelector directors) {
@@ -180,6 +173,10 @@ public final class DatagramRelayContext {
     /// `limits.queue_size`, or less if the heap has no room for that.
     long queuedBytesMax() {
         return heap.limit(settings.queueBytes());
+    }
+
+    boolean hasSpool() {
+        return settings.spool() != null;
     }
 
     boolean relaysReplies() {
@@ -217,6 +214,6 @@ public final class DatagramRelayContext {
             @Nullable String detail) {
         countReceived();
         count(directors, Outcome.DROPPED, datagrams);
-        callbacks.onDropped(directors.routed(), source, cause, datagrams, detail);
+        callbacks.onDropped(new DatagramDrop(directors.routed(), source, cause, datagrams, detail));
     }
 }

@@ -1,10 +1,12 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.QueueReplay;
 import dev.usher.gateway.data.relay.device.SpoolReader;
+import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolChunk;
 import dev.usher.gateway.data.state.DirectorHealth;
@@ -17,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +31,7 @@ final class DatagramReplay implements QueueReplay {
     /// Enough for a closed port to be reported.
     private static final long KEEP_NANOS_MIN = Duration.ofSeconds(1).toNanos();
 
-    private static final long KEEP_NANOS_MAX = Duration.ofSeconds(10).toNanos();
-
-    /// Datagrams with which Directors have failed so often may be the cause, and are not sent again.
-    private static final int FAILURES_MAX = 5;
+    private static final long STALL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// So many are read ahead, so that the pace does not wait for the disk.
     private static final int CHUNKS_MAX = 4;
@@ -40,6 +40,8 @@ final class DatagramReplay implements QueueReplay {
 
     private final DatagramRelayContext context;
     private final SpoolReader reader;
+    /// That of the live traffic, which outlasts the replay.
+    private final UnreadLedger unread;
     private final ReplaySessions sessions;
     private final ReplayPace pace;
     private final ArrayDeque<Sent> kept = new ArrayDeque<>();
@@ -54,17 +56,20 @@ final class DatagramReplay implements QueueReplay {
     /// Of the next datagram in the reader's first batch.
     private int offset;
 
-    /// Datagrams that were sent and are not in `kept` yet.
-    private long withoutReceipt;
+    /// Each reports a datagram that is given up, when the spool forgets it. They are not in `kept` yet.
+    private final List<Runnable> drops = new ArrayList<>();
+
     private boolean scheduled;
-    private int failures;
+
     private long failureNanos;
     private long lastSentNanos;
 
-    private record Sent(List<SpoolChunk.Receipt> receipts, long datagrams, long nanos) {}
+    private record Sent(
+            List<SpoolChunk.Receipt> receipts, Map<EndpointHealth, Long> datagrams, List<Runnable> drops, long nanos) {}
 
-    DatagramReplay(DatagramRelayContext context, SpoolReader reader, ReplayFiles files) {
-        this.context = context;
+    DatagramReplay(DatagramRelayContext live, SpoolReader reader, ReplayFiles files) {
+        this.context = live.forReplay();
+        this.unread = live.unread;
         this.reader = reader;
         this.sessions = new ReplaySessions(context, files);
         this.failureNanos = context.ticker.nanos();
@@ -82,10 +87,10 @@ final class DatagramReplay implements QueueReplay {
         pace.observe(queue.undeliveredMessages(), queue.spanMillis(), queue.appendedMessages(), context.nowNanos);
         sessions.check();
         watchHealth();
-        if (context.failed == null && confirmOlderThan(reader.isStopped() ? KEEP_NANOS_MIN : keepNanos)) {
-            failures = 0;
+        if (context.failed == null) {
+            confirmOlderThan(reader.isStopped() ? KEEP_NANOS_MIN : keepNanos);
         }
-        if (context.queuedBytes > 0 && context.nowNanos - lastSentNanos > KEEP_NANOS_MAX && !reader.isBlocked()) {
+        if (context.queuedBytes > 0 && context.nowNanos - lastSentNanos > STALL_NANOS && !reader.isBlocked()) {
             // They may wait for a route that no longer exists.
             close();
         }
@@ -110,13 +115,15 @@ final class DatagramReplay implements QueueReplay {
     }
 
     private static boolean isUp(EndpointHealth endpoint) {
-        return endpoint.director().healthCheckStatus().health() == DirectorHealth.UP;
+        return endpoint.director().healthCheckStatus().health() == DirectorHealth.UP
+                && !DirectorSocket.hasFailed(endpoint);
     }
 
     private void step() {
         context.nowNanos = context.ticker.nanos();
         if (context.failed != null) {
-            onFailed(context.failed);
+            failureNanos = context.nowNanos;
+            close();
         }
         if (context.queuedBytes > 0 || reader.isBlocked() || awaitsSlowDirectors()) {
             return;
@@ -129,10 +136,13 @@ final class DatagramReplay implements QueueReplay {
         }
         context.unflushed.forEach(DatagramForwarder::onEndOfRound);
         context.unflushed.clear();
-        var receipts = context.queuedBytes == 0 ? reader.takeReceipts() : List.<SpoolChunk.Receipt>of();
+        var receipts = context.queuedBytes == 0 && context.failed == null
+                ? reader.takeReceipts()
+                : List.<SpoolChunk.Receipt>of();
         if (!receipts.isEmpty()) {
-            kept.add(new Sent(receipts, withoutReceipt, context.nowNanos));
-            withoutReceipt = 0;
+            kept.add(new Sent(receipts, Map.copyOf(context.replayed), List.copyOf(drops), context.nowNanos));
+            context.replayed.clear();
+            drops.clear();
             reader.queue.markDelivered(receipts);
         }
         long ahead = reader.queue.messagesAhead(null);
@@ -168,18 +178,25 @@ final class DatagramReplay implements QueueReplay {
         }
         var in = Unpooled.wrappedBuffer(batch.payload());
         int count = 0;
-        while (offset < in.capacity()
-                && pace.tryTake()
-                && session.replay(in, offset + Short.BYTES, in.getUnsignedShort(offset), sessions.forwarder(session))) {
-            offset += Short.BYTES + in.getUnsignedShort(offset);
-            count++;
+        while (offset < in.capacity() && pace.tryTake()) {
+            int length = in.getUnsignedShort(offset);
+            var problem = session.sizeProblem(length);
+            if (problem != null) {
+                drops.add(() -> context.drop(
+                        session.directors(), session.key.source(), RejectionCause.BODY_TOO_LARGE, 1, problem));
+            } else if (session.replay(in, offset + Short.BYTES, length, sessions.forwarder(session))) {
+                count++;
+            } else {
+                break;
+            }
+            offset += Short.BYTES + length;
         }
         context.count(session.directors(), batch.sentBefore() ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, count);
-        withoutReceipt += count;
+
         lastDirectors = directors;
         var health = session.directors().healthSettings();
         long noticeNanos = (health.interval().toNanos() + health.timeout().toNanos()) * health.unhealthyAfter();
-        keepNanos = Math.clamp(noticeNanos, KEEP_NANOS_MIN, KEEP_NANOS_MAX);
+        keepNanos = Math.max(noticeNanos, KEEP_NANOS_MIN);
         return offset == in.capacity();
     }
 
@@ -198,43 +215,28 @@ final class DatagramReplay implements QueueReplay {
         return true;
     }
 
-    private void onFailed(EndpointHealth endpoint) {
-        // Directors that go away together are one failure.
-        failures += context.nowNanos - failureNanos >= KEEP_NANOS_MIN ? 1 : 0;
-        failureNanos = context.nowNanos;
-        if (failures >= FAILURES_MAX) {
-            failures = 0;
-            context.failed = null;
-            if (lastDirectors != null) {
-                context.count(lastDirectors, Outcome.POSSIBLY_LOST, context.sent.onGivenUp(takeUnconfirmedCount()));
-            }
-            confirmOlderThan(0);
-            return;
-        }
-        if (isUp(endpoint)) {
-            // Its kernel has reported the closed port, which takes no time.
-            confirmOlderThan(KEEP_NANOS_MIN);
-        }
-        close();
-    }
-
-    /// The caller has to empty `kept`.
-    private long takeUnconfirmedCount() {
-        long count = withoutReceipt + kept.stream().mapToLong(Sent::datagrams).sum();
-        withoutReceipt = 0;
-        return count;
-    }
-
-    /// Returns whether there were any.
-    private boolean confirmOlderThan(long nanos) {
+    private void confirmOlderThan(long nanos) {
         var receipts = new ArrayList<SpoolChunk.Receipt>();
         while (!kept.isEmpty() && context.nowNanos - kept.getFirst().nanos >= nanos) {
-            receipts.addAll(kept.removeFirst().receipts);
+            var sent = kept.removeFirst();
+            receipts.addAll(sent.receipts);
+            sent.drops.forEach(Runnable::run);
+            sent.datagrams.forEach(this::rememberUnread);
         }
         if (!receipts.isEmpty()) {
             reader.queue.confirm(receipts);
         }
-        return !receipts.isEmpty();
+    }
+
+    /// Passing a `tcp` check does not show that a Director reads, so its later failure counts them as possibly lost.
+    private void rememberUnread(EndpointHealth endpoint, long datagrams) {
+        if (lastDirectors != null && lastDirectors.healthSettings().check() == HealthSettings.CheckKind.TCP) {
+            unread.add(
+                    endpoint,
+                    context.accounting(lastDirectors),
+                    datagrams,
+                    SentDatagrams.unreadWindow(lastDirectors.healthSettings()));
+        }
     }
 
     @Override
@@ -250,7 +252,8 @@ final class DatagramReplay implements QueueReplay {
     @Override
     public void close() {
         sessions.close();
-        context.sent.onKeptInSpool(takeUnconfirmedCount());
+        context.replayed.clear();
+        drops.clear();
         kept.clear();
         offset = 0;
         context.failed = null;

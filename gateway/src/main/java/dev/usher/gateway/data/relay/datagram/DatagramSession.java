@@ -120,7 +120,7 @@ final class DatagramSession {
         }
         int total = origin == null ? prefix.length + length : origin.prepare(datagram, start, length);
         if (total > DatagramWriter.DATAGRAM_BYTES_MAX) {
-            drop(datagram, RejectionCause.BODY_TOO_LARGE, total + " bytes to send (expected: at most 65507)");
+            drop(datagram, RejectionCause.BODY_TOO_LARGE, tooLarge(total));
             return true;
         }
         var out = target.append(total, this);
@@ -128,7 +128,7 @@ final class DatagramSession {
             drop(
                     datagram,
                     target.waitCause(),
-                    context.settings.spool() == null ? "limits.queue_size is reached" : "the spool has no room");
+                    context.hasSpool() ? "the spool has no room" : "limits.queue_size is reached");
         } else if (origin == null) {
             out.writeBytes(prefix).writeBytes(datagram, start, length);
         } else {
@@ -143,6 +143,17 @@ final class DatagramSession {
             var known = templates;
             copy.offer(index, known == null || known.cache.isEmpty() ? null : () -> known.snapshot(key));
         }
+    }
+
+    private static String tooLarge(int bytes) {
+        return bytes + " bytes to send (expected: at most 65507)";
+    }
+
+    /// Why a spooled datagram can never be sent, as the listener adds a header now; else null.
+    @Nullable
+    String sizeProblem(int length) {
+        int total = prefix.length + length;
+        return total > DatagramWriter.DATAGRAM_BYTES_MAX ? tooLarge(total) : null;
     }
 
     /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.

@@ -9,6 +9,7 @@ import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.state.DirectorHealth;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,16 +79,23 @@ final class DatagramSpill {
         }
         long ahead = messagesAhead(directors);
         if (ahead == 0) {
-            return directors.expectsDirector() || !directors.selectable().isEmpty();
+            return directors.expectsDirector() || hasAnsweringDirector(directors);
         }
-        return ahead <= NEARLY_REPLAYED
-                && datagrams.size() < WAITING_MAX
-                && !directors.selectable().isEmpty();
+        return ahead <= NEARLY_REPLAYED && datagrams.size() < WAITING_MAX && hasAnsweringDirector(directors);
+    }
+
+    private static boolean hasAnsweringDirector(DirectorSelector directors) {
+        return directors.selectable().stream()
+                .anyMatch(each -> each.director().checkedHealth() != DirectorHealth.SILENT);
+    }
+
+    SessionKey firstSender() {
+        return owner == null ? senders.getFirst() : owner;
     }
 
     /// The first datagrams as far as they have one session, without their PROXY headers.
     SpoolBatch copyFirst(int countMax, boolean sent, long waitedNanos) {
-        var key = owner == null ? senders.getFirst() : owner;
+        var key = firstSender();
         var in = datagrams.bytes();
         int start = in.readerIndex();
         int prefix = settings.sourceAddress() == SourceAddressMode.PROXY_V2

@@ -26,6 +26,7 @@ final class DirectorSocket {
     private final InFlightSlot slot;
     private final HostLookup host;
     private final InetAddress address;
+    /// Empty with a spool, which sends such datagrams again.
     private final RecentMessages recent;
     private final long openedNanos;
     private boolean segmented;
@@ -109,7 +110,11 @@ final class DirectorSocket {
         if (context.relaysReplies()) {
             awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
         }
-        recent.add(datagrams);
+        if (context.replays) {
+            context.replayed.merge(endpoint(), (long) datagrams, Long::sum);
+        } else if (!context.hasSpool()) {
+            recent.add(datagrams);
+        }
         lastWriteNanos = context.nowNanos;
     }
 
@@ -140,6 +145,14 @@ final class DirectorSocket {
             socket.watch(UdpSocket.Interest.READ);
             context.retiring.add(this);
         }
+    }
+
+    /// Closes the socket at once, but heeds an ICMP error that has arrived.
+    void closeEarly() {
+        if (isOpen()) {
+            onReady();
+        }
+        close(hasFailed(endpoint()));
     }
 
     /// @param failed whether the Director failed, so that it may not have read the last datagrams

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.relay.flow.DomainSequence;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -91,6 +92,10 @@ final class FlowExporter {
     /// Whether any of its data needs templates.
     boolean hasTemplates() {
         return !domains.isEmpty();
+    }
+
+    Collection<DatagramSession> sessions() {
+        return sessions;
     }
 
     /// Holds for exactly one of its sessions.

@@ -9,12 +9,15 @@ import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.Unpooled;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +27,17 @@ final class ReplaySessions {
     /// Further sources share sockets, if the listener allows that.
     private static final int OWN_SOCKETS_MAX = 256;
 
+    /// Sources that cannot share sockets get so many although no file is spare, so that the replay never stands still.
+    private static final int OWN_SOCKETS_MIN = 8;
+
     private final DatagramRelayContext context;
     private final ReplayFiles files;
 
     /// The least recently used first.
     private final SequencedMap<SessionKey, DatagramSession> sessions = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// Those for whose sockets a file is set aside, in the same order.
+    private final SequencedSet<DatagramSession> withFile = new LinkedHashSet<>();
 
     private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
 
@@ -49,7 +58,7 @@ final class ReplaySessions {
                 }
                 end(sessions.pollFirstEntry().getValue());
             }
-            session = new DatagramSession(context, key, takeOwnSocket(), directors);
+            session = newSession(key, directors);
             session.markEstablished();
             sessions.put(key, session);
         }
@@ -57,24 +66,76 @@ final class ReplaySessions {
         if (session.exporter != null) {
             session.exporter.onDatagram(session);
         }
+        return session.forwarder == null || takeFiles(session) ? session : null;
+    }
+
+    private DatagramSession newSession(SessionKey key, DirectorSelector directors) {
+        boolean wantsSocket = context.settings.session() != SessionMode.NONE;
+        if (!context.settings.allowsSharedSockets()) {
+            return new DatagramSession(context, key, wantsSocket, directors);
+        }
+        boolean hasFile = wantsSocket
+                && sessions.size() < OWN_SOCKETS_MAX
+                && files.tryTakeSpare().test(1);
+        var session = new DatagramSession(context, key, hasFile, directors);
+        if (hasFile) {
+            withFile.add(session);
+        }
         return session;
     }
 
-    /// Sources that cannot share a socket get a file in any case, as ending a session would forget its templates.
-    private boolean takeOwnSocket() {
-        if (context.settings.session() == SessionMode.NONE) {
+    /// Sets files aside for all sessions of an exporter, as they send their templates together. If none is spare,
+    /// other sources close their sockets, but keep their sessions and so their templates.
+    ///
+    /// @return false while those have datagrams to send
+    private boolean takeFiles(DatagramSession session) {
+        if (withFile.contains(session)) {
+            withFile.addLast(session);
+            return true;
+        }
+        var group = groupOf(session);
+        int needed =
+                (int) group.stream().filter(each -> !withFile.contains(each)).count();
+        while (!files.tryTakeSpare().test(needed)) {
+            var oldest = withFile.stream()
+                    .filter(each -> !group.contains(each))
+                    .findFirst()
+                    .orElse(null);
+            if (oldest == null || withFile.size() + needed <= OWN_SOCKETS_MIN) {
+                files.take().accept(needed);
+                break;
+            }
+            if (!closeSockets(groupOf(oldest))) {
+                return false;
+            }
+        }
+        withFile.addAll(group);
+        return true;
+    }
+
+    private static Collection<DatagramSession> groupOf(DatagramSession session) {
+        return session.exporter == null ? List.of(session) : session.exporter.sessions();
+    }
+
+    private boolean closeSockets(Collection<DatagramSession> group) {
+        group.forEach(each -> forwarder(each).flush());
+        if (group.stream().anyMatch(DatagramSession::isBusy)) {
             return false;
         }
-        if (context.settings.allowsSharedSockets()) {
-            return sessions.size() < OWN_SOCKETS_MAX && files.tryTakeSpare().test(1);
+        for (var each : group) {
+            forwarder(each).closeSocket();
+            releaseFile(each);
         }
-        files.take().accept(1);
         return true;
     }
 
     private void end(DatagramSession session) {
         session.end(null);
-        files.release().accept(session.forwarder == null ? 0 : 1);
+        releaseFile(session);
+    }
+
+    private void releaseFile(DatagramSession session) {
+        files.release().accept(withFile.remove(session) ? 1 : 0);
     }
 
     private SessionKey keyOf(SpoolBatch batch) {

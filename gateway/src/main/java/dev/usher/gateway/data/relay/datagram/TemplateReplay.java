@@ -55,9 +55,10 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
         due = true;
     }
 
-    /// Forgets the templates if this is the second Director in a row that fails soon after getting them.
+    /// Forgets the templates if this is the second Director in a row that fails soon after getting them; but
+    /// not with a spool, whose flows would be unreadable without them.
     void onFailed(DirectorSocket socket) {
-        if (!socket.equals(current)) {
+        if (context.hasSpool() || !socket.equals(current)) {
             return;
         }
         current = null;
