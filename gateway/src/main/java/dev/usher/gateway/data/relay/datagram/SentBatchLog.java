@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,10 @@ final class SentBatchLog {
     private final ArrayDeque<ByteBuf> spare = new ArrayDeque<>();
     private final ArrayDeque<SessionKey> senders = new ArrayDeque<>();
     private final ArrayDeque<List<SpoolBatch>> templates = new ArrayDeque<>();
-    private long bytes;
+    /// How many batches need each set of templates. An exporter may change them with every datagram, so they count.
+private final IdentityHashMap<SpoolBatch, Integer> templateUses = new IdentityHashMap<>();
+
+private long bytes;
 
     boolean isEmpty() {
         return senders.isEmpty();
@@ -49,7 +53,8 @@ final class SentBatchLog {
             done += length;
         }
         senders.add(sender);
-        templates.add(needed);
+        templates.add(needed); for (var each : needed) {
+bytes += Long.BYTES + (templateUses.merge(each, 1, Integer::sum) == 1 ? each.payload().limit() : 0); }
         bytes += OVERHEAD_BYTES + payload.limit();
     }
 
@@ -71,7 +76,7 @@ final class SentBatchLog {
         int datagrams = header.readInt();
         removePayload(header.readInt(), null);
         senders.removeFirst();
-        templates.removeFirst();
+        removeTemplates();
         return datagrams;
     }
 
@@ -86,10 +91,19 @@ final class SentBatchLog {
         withTemplates.accept(
                 new SpoolBatch(
                         origin, SpoolBatch.Kind.DATAGRAMS, arrivalMillis, true, datagrams, ByteBuffer.wrap(payload)),
-                templates.removeFirst());
+                removeTemplates());
     }
 
-    private void removePayload(int total, byte @Nullable [] to) {
+    private List<SpoolBatch> removeTemplates() {
+var needed = templates.removeFirst();
+for (var each : needed) {
+boolean last = templateUses.computeIfPresent(each, (_, uses) -> uses == 1 ? null : uses - 1) == null;
+bytes -= Long.BYTES + (last ? each.payload().limit() : 0);
+}
+return needed;
+}
+
+private void removePayload(int total, byte @Nullable [] to) {
         for (int done = 0; done < total; ) {
             var block = firstBlock();
             int length = Math.min(block.readableBytes(), total - done);
