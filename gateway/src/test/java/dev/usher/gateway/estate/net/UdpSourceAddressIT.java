@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
@@ -92,7 +94,7 @@ class UdpSourceAddressIT {
         var options = TestGatewayOptions.with().dataDir(folder).ticker(time);
         try (var device = in("dev", () -> new UdpPeer(DEVICE, 40_000));
                 var director = in("dir", () -> new UdpPeer(DIRECTOR, PORT));
-                var gateway = gateway(options, "source_address: transparent, spool: {}")) {
+                var gateway = gateway(options, "address: '0.0.0.0:514', source_address: transparent, spool: {}")) {
             device.send(ASKED, "1");
             director.await(0);
             run("gw", "ip route add prohibit " + DIRECTOR);
@@ -105,6 +107,27 @@ class UdpSourceAddressIT {
             }
 
             assertThat(director.await(1)).isEqualTo(new UdpPeer.Datagram("2", device.address()));
+        }
+    }
+
+    @Test
+    void aTransparentDeviceOfAnotherIpVersionDoesNotHoldUpTheSpool(@TempDir Path folder) {
+        var options = TestGatewayOptions.with().dataDir(folder).healthUnknown();
+        try (var foreign = in("gw", () -> new UdpPeer("::1", 0));
+                var device = in("dev", () -> new UdpPeer(DEVICE, 0));
+                var director = in("dir", () -> new UdpPeer(DIRECTOR, PORT));
+                var gateway = gateway(options, "address: '[::]:514', source_address: transparent, spool: {}")) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            foreign.send(new InetSocketAddress("::1", 514), "1");
+            await("it is spooled", () -> gateway.ledger().spooled() == 1);
+            device.send(ASKED, "2");
+            await("both are spooled", () -> gateway.ledger().spooled() == 2);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            assertThat(director.await(0).text()).isEqualTo("2");
+            await("the first is given up", () -> gateway.messages(Outcome.DROPPED) == 1);
+            gateway.dataPlane().cutAll().join();
         }
     }
 
@@ -198,12 +221,12 @@ class UdpSourceAddressIT {
     }
 
     private TestGateway gateway(String yaml) {
-        return gateway(TestGatewayOptions.with(), yaml);
+        return gateway(TestGatewayOptions.with(), "address: '0.0.0.0:514', " + yaml);
     }
 
     /// Its event loops are started in the namespace, and so stay there.
     private TestGateway gateway(TestGatewayOptions options, String yaml) {
-        options.director("a", PORT).listener("protocol: udp, address: '0.0.0.0:514', " + yaml);
+        options.director("a", PORT).listener("protocol: udp, " + yaml);
         var gateway = in("gw", options::start);
         gateway.changeDirector(
                 "a",

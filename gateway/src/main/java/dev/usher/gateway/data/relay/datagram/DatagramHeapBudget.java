@@ -7,6 +7,9 @@ final class DatagramHeapBudget {
     /// For those that wait. Their arrays grow by doubling, so they may take twice as much.
     static final DatagramHeapBudget WAITING =
             new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 8);
+    /// For copies that wait, so that a stuck copy takes no room from originals.
+    static final DatagramHeapBudget COPIES =
+            new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 32);
     /// For [SentDatagrams].
     static final DatagramHeapBudget SENT =
             new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 16);

@@ -42,7 +42,7 @@ public final class DatagramRelayContext {
     final DatagramReader reader;
     final DatagramWriter writer;
     final SentDatagrams sent;
-    private final DatagramHeapBudget.Share heap = DatagramHeapBudget.WAITING.new Share();
+    private DatagramHeapBudget.Share heap = DatagramHeapBudget.WAITING.new Share();
     final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
     /// Each counts what one session has got in the current round of reading.
     final List<Runnable> uncounted = new ArrayList<>();
@@ -142,6 +142,7 @@ public final class DatagramRelayContext {
                 copies.messages,
                 copies.datagrams);
         copy.isCopy = true;
+        copy.heap = DatagramHeapBudget.COPIES.new Share();
         return copy;
     }
 

@@ -27,9 +27,9 @@ final class SentBatchLog {
     private final ArrayDeque<SessionKey> senders = new ArrayDeque<>();
     private final ArrayDeque<List<SpoolBatch>> templates = new ArrayDeque<>();
     /// How many batches need each set of templates. An exporter may change them with every datagram, so they count.
-private final IdentityHashMap<SpoolBatch, Integer> templateUses = new IdentityHashMap<>();
+    private final IdentityHashMap<SpoolBatch, Integer> templateUses = new IdentityHashMap<>();
 
-private long bytes;
+    private long bytes;
 
     boolean isEmpty() {
         return senders.isEmpty();
@@ -53,8 +53,13 @@ private long bytes;
             done += length;
         }
         senders.add(sender);
-        templates.add(needed); for (var each : needed) {
-bytes += Long.BYTES + (templateUses.merge(each, 1, Integer::sum) == 1 ? each.payload().limit() : 0); }
+        templates.add(needed);
+        for (var each : needed) {
+            bytes += Long.BYTES
+                    + (templateUses.merge(each, 1, Integer::sum) == 1
+                            ? each.payload().limit()
+                            : 0);
+        }
         bytes += OVERHEAD_BYTES + payload.limit();
     }
 
@@ -95,15 +100,15 @@ bytes += Long.BYTES + (templateUses.merge(each, 1, Integer::sum) == 1 ? each.pay
     }
 
     private List<SpoolBatch> removeTemplates() {
-var needed = templates.removeFirst();
-for (var each : needed) {
-boolean last = templateUses.computeIfPresent(each, (_, uses) -> uses == 1 ? null : uses - 1) == null;
-bytes -= Long.BYTES + (last ? each.payload().limit() : 0);
-}
-return needed;
-}
+        var needed = templates.removeFirst();
+        for (var each : needed) {
+            boolean last = templateUses.computeIfPresent(each, (_, uses) -> uses == 1 ? null : uses - 1) == null;
+            bytes -= Long.BYTES + (last ? each.payload().limit() : 0);
+        }
+        return needed;
+    }
 
-private void removePayload(int total, byte @Nullable [] to) {
+    private void removePayload(int total, byte @Nullable [] to) {
         for (int done = 0; done < total; ) {
             var block = firstBlock();
             int length = Math.min(block.readableBytes(), total - done);

@@ -47,6 +47,12 @@ class SentBatchLogTest {
     private SpoolBatch batch(int bytes) {
         var payload = new byte[bytes];
         random.nextBytes(payload);
-        return new SpoolBatch(SENDER.toOrigin(4), SpoolBatch.Kind.DATAGRAMS, random.nextLong(), true, 1 + random.nextInt(9), ByteBuffer.wrap(payload));
+        return new SpoolBatch(
+                SENDER.toOrigin(4),
+                SpoolBatch.Kind.DATAGRAMS,
+                random.nextLong(),
+                true,
+                1 + random.nextInt(9),
+                ByteBuffer.wrap(payload));
     }
 }

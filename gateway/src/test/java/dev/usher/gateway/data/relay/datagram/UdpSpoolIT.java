@@ -49,6 +49,41 @@ class UdpSpoolIT extends UdpFixture {
     }
 
     @Test
+    void directorsThatFailOneByOneLeaveAllInTheSpool() {
+        try (var gateway = start(both("spool: {}, session: none"))) {
+            device.send(gateway, "1");
+            device.send(gateway, "2");
+            a.await(0);
+            b.await(0);
+
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+            b.await(1);
+            gateway.markDown("b", RejectionCause.DIRECTOR_RESET);
+
+            await("both are spooled", () -> gateway.ledger().equals(new LedgerBalance(2, 0, 0, 2, 0, 0, 0)));
+        }
+    }
+
+    @Test
+    void templatesOutlastTwoDirectorsThatFailSoonAfterGettingThem() {
+        try (var gateway = start(both("spool: {}, flow: ipfix"))) {
+            gateway.setHealth("b", DirectorHealth.DOWN);
+            device.send(gateway, FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(2, "0100 0001 0008 0004")));
+            a.await(0);
+            pass(gateway, 4);
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+            gateway.setHealth("b", DirectorHealth.UP);
+            device.send(gateway, FlowDatagrams.ipfix(0, 1, FlowDatagrams.set(256, "0a000001")));
+            b.await(1);
+
+            gateway.markDown("b", RejectionCause.DIRECTOR_RESET);
+
+            assertThat(metric(gateway, "usher_flow_replays_abandoned_total", ""))
+                    .isZero();
+        }
+    }
+
+    @Test
     void aLastDirectorThatHangsGetsNoMoreAndLaterAllSinceItsLastCheck() {
         try (var gateway = start(one("spool: {}"))) {
             device.send(gateway, "read");
