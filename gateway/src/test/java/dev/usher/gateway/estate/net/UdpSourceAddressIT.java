@@ -118,7 +118,7 @@ class UdpSourceAddressIT {
                 var director = in("dir", () -> new UdpPeer(DIRECTOR, PORT));
                 var gateway = gateway(options, "address: '[::]:514', source_address: transparent, spool: {}")) {
             gateway.setHealth("a", DirectorHealth.DOWN);
-            foreign.send(new InetSocketAddress("::1", 514), "1");
+            foreign.send(new InetSocketAddress(foreign.address().getAddress(), 514), "1");
             await("it is spooled", () -> gateway.ledger().spooled() == 1);
             device.send(ASKED, "2");
             await("both are spooled", () -> gateway.ledger().spooled() == 2);

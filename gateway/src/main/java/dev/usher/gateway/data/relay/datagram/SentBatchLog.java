@@ -49,7 +49,7 @@ final class SentBatchLog {
         for (int done = 0; done < payload.limit(); ) {
             var block = blockWithRoom(1);
             int length = Math.min(block.writableBytes(), payload.limit() - done);
-            block.writeBytes(payload.array(), done, length);
+            block.writeBytes(payload.array(), payload.arrayOffset() + done, length);
             done += length;
         }
         senders.add(sender);
