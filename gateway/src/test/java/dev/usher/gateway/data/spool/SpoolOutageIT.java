@@ -112,7 +112,13 @@ class SpoolOutageIT {
         try (var collector = new SequenceCollector(false)) {
             for (int i = 0; i < KILLS; i++) {
                 var gateway = start(false, collector);
-                int until = sent + random.nextInt(2 * RATE);
+                if (i % 10 == 9) {
+                    // Each round reads the whole spool, which must therefore not grow for ever.
+                    collector.listen();
+                    Eventually.holds("the spool is empty", LIMIT, () -> spooled() == 0);
+                    collector.stop();
+                }
+                int until = sent + random.nextInt(RATE);
                 send(false, RATE, () -> sent >= until);
                 spool().forEachBatch((_, batch) -> batch.forEachMessage(
                         (start, _) -> spooled.set(SequenceCollector.number(batch.payload(), start))));
