@@ -22,10 +22,10 @@ final class Contest implements AutoCloseable {
         this.workload = workload;
     }
 
-    /// Adds the floor, and each rival with and without its access log.
-    void addRivals() throws InterruptedException {
+    /// Adds the floor, and each rival once for each setting of the access log.
+    void addRivals(List<Boolean> logSettings) throws InterruptedException {
         for (var proxy : List.of(Candidate.TRAEFIK, Candidate.HAPROXY, Candidate.NGINX)) {
-            for (var accessLog : Testbed.LOG_OFF_AND_ON) {
+            for (var accessLog : logSettings) {
                 addRival(proxy, Candidate.name(proxy, accessLog), Tuning.best(proxy, workload, accessLog));
             }
         }

@@ -3,11 +3,7 @@ package dev.usher.benchmarks.scenario;
 import dev.usher.benchmarks.report.Table;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.ToDoubleFunction;
 
 /// The sections of `telemetry` that compare Usher with its rivals and the floor. *Confined to one thread.*
@@ -59,42 +55,24 @@ final class RivalSections {
         reportWithLatency(workload, compare(workload, 3, 1), NO_TARGET);
     }
 
-    /// The rivals need no warm-up, so they take turns while two new gateways go through their first minute.
-    void firstMinute() throws IOException, InterruptedException {
-        try (var contest = new Contest(testbed, Workload.FLEET)) {
-            contest.addRivals();
-            for (var round = 0; round < options.roundsOr(3); round++) {
-                firstMinute(contest, round);
-            }
-            reportWithLatency(Workload.FLEET, contest.samples(), 0.9);
-        }
-        findings.text("Both gateways and one rival share the core at any time, which lengthens every p99.");
-    }
+    /// The gateway has the core to itself, as it compiles meanwhile. The rivals need no warm-up, and get short windows.
+    void firstMinute(boolean accessLog) throws IOException, InterruptedException {
 
-    private void firstMinute(Contest contest, int round) throws IOException, InterruptedException {
-        var seconds = options.seconds(60);
-        var minutes = new HashMap<String, Future<Agents.Sample>>();
-        var gateways = new ArrayList<Candidate>();
-        try (var threads = Executors.newCachedThreadPool()) {
-            for (var accessLog : Testbed.LOG_OFF_AND_ON) {
-                var gateway = GatewayLauncher.configure(testbed.inputs(), accessLog, "")
-                        .start(Testbed.ONE_CORE);
-                gateways.add(gateway);
-                minutes.put(gateway.name(), threads.submit(() -> {
-                    try (var agents = testbed.agents(gateway, Workload.FLEET)) {
-                        return agents.measure(seconds);
-                    }
-                }));
+        var launcher = GatewayLauncher.configure(testbed.inputs(), accessLog, "");
+        try (var contest = new Contest(testbed, Workload.FLEET)) {
+            contest.addRivals(List.of(accessLog));
+            var samples = contest.samples();
+            for (var round = 0; round < options.roundsOr(3) && !samples.hasFailed(launcher.name()); round++) {
+                var gateway = launcher.start(Testbed.ONE_CORE);
+                try (var _ = gateway.proxyProcess();
+                        var agents = testbed.agents(gateway, Workload.FLEET)) {
+                    samples.add(gateway.name(), agents.measure(options.seconds(60)));
+                } catch (IOException failure) {
+                    samples.fail(gateway.name(), failure);
+                }
+                contest.round(round, options.seconds(2));
             }
-            // Seven windows and their lead-ins end with the first gateway's minute.
-            contest.round(round, seconds / 8.5);
-            for (var minute : minutes.entrySet()) {
-                contest.samples().add(minute.getKey(), minute.getValue().get());
-            }
-        } catch (ExecutionException failure) {
-            throw new IOException(failure.getCause());
-        } finally {
-            gateways.forEach(gateway -> gateway.proxyProcess().close());
+            reportWithLatency(Workload.FLEET, samples, 0.9);
         }
     }
 
@@ -107,7 +85,7 @@ final class RivalSections {
             for (var accessLog : Testbed.LOG_OFF_AND_ON) {
                 contest.add(testbed.warmGateway(accessLog, workload));
             }
-            contest.addRivals();
+            contest.addRivals(Testbed.LOG_OFF_AND_ON);
             var logging = testbed.gateway(true).launcher();
             var droppedBefore = logging.droppedLogLines();
             for (var round = 0; round < options.roundsOr(rounds); round++) {
@@ -140,6 +118,9 @@ final class RivalSections {
     static void addRows(
             Table table, Workload workload, Samples samples, ToDoubleFunction<Agents.Sample> figure, double target) {
         for (var accessLog : Testbed.LOG_OFF_AND_ON) {
+            if (!samples.includes(Candidate.name(Candidate.USHER, accessLog))) {
+                continue;
+            }
             var cells = new ArrayList<>(List.of(workload.title(), Findings.onOrOff(accessLog)));
             for (var proxy : List.of(Candidate.USHER, Candidate.HAPROXY, Candidate.NGINX, Candidate.TRAEFIK)) {
                 cells.add(samples.median(Candidate.name(proxy, accessLog), figure, 1));

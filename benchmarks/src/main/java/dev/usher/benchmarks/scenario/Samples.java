@@ -27,6 +27,10 @@ final class Samples {
         failures.put(name, failure.toString().lines().findFirst().orElseThrow());
     }
 
+    boolean includes(String name) {
+        return windows.containsKey(name) || hasFailed(name);
+    }
+
     boolean hasFailed(String name) {
         return failures.containsKey(name);
     }

@@ -35,7 +35,11 @@ public final class Telemetry {
             new Section(
                     "minute",
                     "A fleet in the first minute",
-                    (testbed, out) -> new RivalSections(testbed, out).firstMinute()),
+                    (testbed, out) -> new RivalSections(testbed, out).firstMinute(false)),
+            new Section(
+                    "minute-log",
+                    "A fleet in the first minute, with the access log",
+                    (testbed, out) -> new RivalSections(testbed, out).firstMinute(true)),
             new Section("tuning", "Settings of the rivals", TuningSection::run),
             new Section("syslog", "Syslog relays", Telemetry::syslog),
             new Section("grpc", "gRPC batches", (testbed, out) -> new RivalSections(testbed, out).grpc()),

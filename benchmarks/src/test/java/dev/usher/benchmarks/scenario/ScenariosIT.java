@@ -25,11 +25,13 @@ class ScenariosIT {
         assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of())))
                 .isTrue();
 
-        for (var section : List.of("small", "large", "grpc", "latency", "fleet", "minute")) {
+        for (var section : List.of("small", "large", "grpc", "latency", "fleet")) {
             assertThat(Files.readString(out.resolve(section + ".md")))
                     .contains("| off |", "| on |")
                     .doesNotContain("| none |");
         }
+        assertThat(Files.readString(out.resolve("minute.md"))).contains("| off |");
+        assertThat(Files.readString(out.resolve("minute-log.md"))).contains("| on |");
         assertThat(Files.readString(out.resolve("sizing.md"))).contains("| 1,000,000 |");
         assertThat(Files.readString(out.resolve("syslog.md"))).doesNotContain("| Usher | failed");
     }
