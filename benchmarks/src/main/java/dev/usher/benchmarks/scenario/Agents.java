@@ -44,11 +44,10 @@ final class Agents implements AutoCloseable {
                 : null;
     }
 
-    /// Lets each Agent of HTTP/1.1 connect and send.
+    /// Lets each Agent of HTTP/1.1 connect and send, a few at a time, so that handshakes overload no proxy.
     void connect() throws IOException {
-        if (generator != null) {
-            var rate = 1500;
-            begin((double) workload.agents() / rate, rate);
+        for (var connected = 0; generator != null && connected < workload.agents(); connected += 32) {
+            begin(32.0 / 4096, 4096);
             await();
         }
     }

@@ -50,8 +50,8 @@ final class RivalSections {
     }
 
     void largeFleet() throws IOException, InterruptedException {
-        var workload =
-                Workload.http1(Transport.TLS, 8, options.quick() ? 1000 : 5000).at(2500);
+        var agents = options.quick() ? 500 : 5000;
+        var workload = Workload.http1(Transport.TLS, 8, agents).at(agents / 2);
         reportWithLatency(workload, compare(workload, 3, 1), NO_TARGET);
     }
 

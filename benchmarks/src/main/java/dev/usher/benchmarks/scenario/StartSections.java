@@ -85,7 +85,7 @@ final class StartSections {
     }
 
     static void takeover(Testbed testbed, Findings findings) throws IOException, InterruptedException {
-        var workload = Workload.STEADY;
+        var workload = Workload.MEDIUM.at(500);
         var table = findings.table(
                 "p99 in ms with " + workload.title() + ". Both processes share one core, and no request may fail.",
                 "Log | Before | From the successor's start until 3 s after the old process has ended | Target");

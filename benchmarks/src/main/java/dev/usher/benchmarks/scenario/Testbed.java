@@ -31,7 +31,7 @@ final class Testbed implements AutoCloseable {
     /// @param programs the folder of the compiled C programs
     Testbed(TelemetryOptions options, Path programs, HttpProtocol protocol) throws IOException {
         this.options = options;
-        var folder = Files.createTempDirectory(programs, protocol.name());
+        var folder = Files.createDirectory(programs.resolve(protocol.name()));
         directors = DirectorProcess.start(folder, 3, protocol);
         inputs = SharedInputs.prepare(options.home(), folder, protocol, directors.firstLine());
         correctness = new CorrectnessCheck(inputs);
