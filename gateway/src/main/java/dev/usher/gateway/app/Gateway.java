@@ -3,7 +3,10 @@ package dev.usher.gateway.app;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.process.AlignedTimers;
 import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.app.process.IdleMemoryRelease;
+import dev.usher.gateway.app.process.LinuxProcessMemory;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
@@ -71,8 +74,9 @@ final class Gateway {
                 1, Thread.ofPlatform().daemon().name("control-plane").factory());
         // Each health check cancels a timer, which would otherwise still wake the thread.
         scheduler.setRemoveOnCancelPolicy(true);
-        var context = new StartupContext(
-                () -> configuration, startupSockets, new SnapshotHolder(), ticker, Timers.on(scheduler), stops);
+        var timers = new AlignedTimers(Timers.on(scheduler), ticker);
+var context = new StartupContext(
+                () -> configuration, startupSockets, new SnapshotHolder(), ticker, timers, stops);
 
         // What the others use, and what lasts until they have stopped.
         this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);
@@ -99,6 +103,9 @@ final class Gateway {
                 options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
         this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);
         listen(context);
+if (LinuxProcessMemory.isReleasable()) {
+stops.push(new IdleMemoryRelease(meters()::trafficCount, new LinuxProcessMemory()).start(timers)::cancel);
+}
     }
 
     private void listen(StartupContext context) {

@@ -40,7 +40,7 @@ public interface Timers {
     }
 
     /// An executor would otherwise cancel all later runs after the first exception.
-    private static void runAndLogExceptions(Runnable task) {
+    static void runAndLogExceptions(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error bug) {

@@ -9,7 +9,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,15 +64,15 @@ public final class ConfigurationFileWatcher {
     /// Fingerprints files by modification time, size and inode, to detect that one was written, replaced,
     /// or reached through another link.
     static Map<Path, String> fingerprints(Collection<Path> files) {
-        return files.stream()
-                .distinct()
-                .collect(Collectors.toMap(Function.identity(), ConfigurationFileWatcher::fingerprint));
+        var fingerprints = new HashMap<Path, String>();
+files.forEach(file -> fingerprints.put(file, fingerprint(file)));
+return fingerprints;
     }
 
     private static String fingerprint(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+            return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " " + attributes.fileKey();
         } catch (IOException _) {
             return "missing";
         }

@@ -1,7 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
 import java.lang.ref.SoftReference;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 
 /// Keeps the working memory of [Argon2] for the next password, until the heap is short. Otherwise each login, also a
@@ -12,9 +11,10 @@ final class Argon2Memory {
     /// Of 1 KiB each: two passwords at the highest cost.
     private static final int BLOCKS_MAX = 256 * 1024;
 
-    private SoftReference<BlockPool> kept = new SoftReference<>(null);
+    /// Not of the interface `BlockPool`, which the verifier would load, and with it the signed jar's manifest of 3 MiB.
+private SoftReference<FixedBlockPool> kept = new SoftReference<>(null);
 
-    synchronized BlockPool pool() {
+    synchronized FixedBlockPool pool() {
         var pool = kept.get();
         if (pool == null) {
             pool = new FixedBlockPool(BLOCKS_MAX);

@@ -24,11 +24,7 @@ record CredentialExpiry(
         boolean tokensRequired,
         @Nullable ValidToken token) {
     /// @param expires in milliseconds since the epoch; [Long#MAX_VALUE] for never
-    record ValidToken(TokenName name, long expires) {
-        ValidToken earlierOf(ValidToken other) {
-            return other.expires < expires ? other : this;
-        }
-    }
+    record ValidToken(TokenName name, long expires) {}
 
     static CredentialExpiry of(ClusterSettings cluster, List<ListenerSettings> listeners, @Nullable ValidToken token) {
         var tls = cluster.tls();
@@ -58,13 +54,14 @@ record CredentialExpiry(
         }
         for (var cluster : declared) {
             first.remove(cluster.name());
+ValidToken earliest = null;
             for (var token : cluster.access().tokens().list()) {
                 var end = token.expires();
                 long expires = end == null ? Long.MAX_VALUE : end.toEpochMilli();
-                if (expires > now && !revoked.contains(token.digest())) {
-                    first.merge(cluster.name(), new ValidToken(token.name(), expires), ValidToken::earlierOf);
-                }
-            }
+                if (expires > now && (earliest == null || expires < earliest.expires) && !revoked.contains(token.digest())) {
+earliest = new ValidToken(token.name(), expires);
+first.put(cluster.name(), earliest);
+}}
         }
         return first;
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.drain;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
@@ -14,11 +15,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Completes drains: closes a draining Director's idle connections and WebSockets, waits for its exchanges in
 /// flight, cuts them at the deadline, and then reports the end of the drain.
 ///
-/// *Thread-safe:* by a lock, taken only when a snapshot is published and every 50 ms.
+/// *Thread-safe:* by a lock, taken only when a snapshot is published and every 50 ms of a drain.
 public final class DirectorDrainer {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
@@ -29,6 +31,8 @@ public final class DirectorDrainer {
     private final Ticker ticker;
     private final Consumer<DirectorRuntimeState> closeIdle;
     private final Map<DirectorRuntimeState, Drain> drains = new HashMap<>();
+private @Nullable Timers timers;
+private Timers.@Nullable ScheduledTask checks;
 
     /// @param cutExchanges cuts the exchanges in flight with a Director, and returns how many
     /// @param onDrained called once for each drain that ends; must not block
@@ -47,9 +51,10 @@ public final class DirectorDrainer {
     }
 
     /// Starts checking the drains periodically.
-    public Timers.ScheduledTask start(Timers timers) {
-        return timers.every(CHECK_INTERVAL, this::checkDrains);
-    }
+    public synchronized void start(Timers timers) {
+this.timers = timers;
+scheduleChecks();
+}
 
     /// Starts the new drains of `snapshot`, and forgets those that have ended or were undone.
     public synchronized void apply(ConfigurationSnapshot snapshot) {
@@ -62,7 +67,17 @@ public final class DirectorDrainer {
             }
         }
         drains.keySet().retainAll(draining);
-    }
+scheduleChecks();
+}
+
+private void scheduleChecks() {
+if (checks != null && drains.isEmpty()) {
+checks.cancel();
+checks = null;
+} else if (checks == null && timers != null && !drains.isEmpty()) {
+checks = timers.every(CHECK_INTERVAL, this::checkDrains);
+}
+}
 
     private void startDrain(DirectorRuntimeState state, long deadlineNanos) {
         var existing = drains.get(state);

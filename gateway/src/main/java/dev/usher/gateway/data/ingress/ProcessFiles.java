@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.ingress;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.unix.UnixChannel;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /// The limit of open files of this process, and the reserve at its top that no TCP traffic may use, so that the admin
 /// address, health checks and the store always get a file.
@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /// The kernel gives out the lowest free descriptor. So the number of a new socket shows, without any counting, that at
 /// least so many files are open. *Thread-safe:* one volatile field, which is static as the limit is the process's.
 public final class ProcessFiles {
-    private static final Pattern SOFT_LIMIT = Pattern.compile("Max open files +(\\d+)");
+    private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
+private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
     private static final int RESERVE_MAX = 256;
     private static final int RESERVE_SHARE = 8;
 
@@ -32,16 +33,11 @@ public final class ProcessFiles {
         return limit;
     }
 
-    /// Follows a change by `prlimit`. Blocks.
+    /// Follows a change by `prlimit`.
     public static void refreshLimit() {
-        try {
-            var line = SOFT_LIMIT.matcher(Files.readString(Path.of("/proc/self/limits")));
-            if (line.find()) {
-                limit = Long.parseLong(line.group(1));
-            }
-        } catch (IOException _) {
-            // The system is not Linux, or no file is left. The last limit holds.
-        }
+        if (LINUX && SYSTEM instanceof UnixOperatingSystemMXBean unix) {
+limit = unix.getMaxFileDescriptorCount();
+}
     }
 
     /// How many files are open; 0 if the system does not tell. Blocks.

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Counts connections, TLS handshakes and rejections of one listener, and its exchanges by cluster.
@@ -94,10 +93,9 @@ public final class ListenerMeters {
 
     /// The number of exchanges that have ended.
     public long requests() {
-        return byCluster.values().stream()
-                .flatMap(meters -> Stream.of(meters.requests))
-                .mapToLong(LongAdder::sum)
-                .sum();
+        long sum = 0;
+for (var meters : byCluster.values()) { for (var count : meters.requests) { sum += count.sum(); } }
+return sum;
     }
 
     /// The most frequent cause comes first.

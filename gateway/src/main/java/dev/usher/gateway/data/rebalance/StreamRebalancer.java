@@ -58,6 +58,10 @@ public final class StreamRebalancer {
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private long periods;
+private boolean hasStreams;
+
+/// Of the snapshot at the last observation, if all Directors were in rotation and no step was due; else -1.
+private long steadyVersion = -1;
 
     private record ServiceKey(ClusterName cluster, ServiceName service) {}
 
@@ -117,7 +121,11 @@ public final class StreamRebalancer {
         long now = shared.ticker().nanos();
         var snapshot = shared.snapshots().current();
         targets.expire(now - RebalancePlanner.RECONNECT_NANOS);
-        var due = observe(snapshot, now);
+        periods++;
+if (periods % PERIODS_PER_COUNT != 0 && isSteady(snapshot)) { return; }
+var due = observe(snapshot, now);
+boolean allInRotation = observed.values().stream().noneMatch(service -> service.inRotation.containsValue(false));
+steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
         var count = counting;
         if (count != null && count.isDone()) {
             counting = null;
@@ -125,14 +133,22 @@ public final class StreamRebalancer {
                 onCounted(count.join(), due, now);
             }
         }
-        periods++;
         if (counting == null && (!due.isEmpty() || periods % PERIODS_PER_COUNT == 0)) {
             // Queued behind the moves, so that no stream is picked twice.
             counting = loops.collectAll(this::count);
         }
     }
 
-    /// Returns the services whose next step is due.
+    /// Whether there is no stream to move and no change to take note of.
+private boolean isSteady(ConfigurationSnapshot snapshot) {
+if (hasStreams || counting != null || !requests.isEmpty() || snapshot.version() != steadyVersion) { return false; }
+for (var director : shared.directorStates().all()) {
+if (!director.isUpWithoutEjection()) { return false; }
+}
+return true;
+}
+
+/// Returns the services whose next step is due.
     private Set<ServiceKey> observe(ConfigurationSnapshot snapshot, long now) {
         var due = new HashSet<ServiceKey>();
         var next = new HashMap<ServiceKey, RebalancePlanner<DirectorRuntimeState>>();
@@ -269,7 +285,8 @@ public final class StreamRebalancer {
     }
 
     private void onCounted(List<Census> counts, Set<ServiceKey> due, long now) {
-        var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
+        hasStreams = !counts.isEmpty();
+var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
         var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
         observed.forEach((key, service) -> {
             Function<DirectorRuntimeState, List<Census>> streamsOf =

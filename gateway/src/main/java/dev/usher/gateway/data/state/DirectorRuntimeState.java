@@ -103,10 +103,15 @@ public final class DirectorRuntimeState {
         return healthCheckStatus.health;
     }
 
-    /// Its health by health checks; if they pass, the first ejection of one of its services.
+    public boolean isUpWithoutEjection() {
+for (var endpoint : endpoints.values()) { if (endpoint.ejection() != null) { return false; } }
+return checkedHealth() == DirectorHealth.UP;
+}
+
+/// Its health by health checks; if they pass, the first ejection of one of its services.
     public HealthStatus healthStatus() {
         var status = healthCheckStatus;
-        if (status.health != DirectorHealth.UP) {
+        if (status.health != DirectorHealth.UP || isUpWithoutEjection()) {
             return status;
         }
         return endpoints.values().stream()

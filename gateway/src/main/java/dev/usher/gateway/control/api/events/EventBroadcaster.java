@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Detects changes of what the API shows and sends them to all subscribers. Cluster states and the data
-/// plane's status are compared within 200 ms of a notification, and every second without one.
+/// plane's status are compared within 200 ms of a notification, and every 1 to 5 s without one.
 ///
 /// *Thread-safe.* Comparisons run on the timers' thread; nothing blocks an event loop.
 public final class EventBroadcaster implements AutoCloseable {
@@ -46,7 +46,8 @@ public final class EventBroadcaster implements AutoCloseable {
     private final AtomicBoolean checkRequested = new AtomicBoolean();
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
     private volatile @Nullable InventoryConditions lastConditions;
-    private int intervals;
+    private volatile boolean conditionsRead;
+private int intervals;
     private volatile boolean closed;
 
     /// An API user who opens an event stream.
@@ -85,7 +86,8 @@ public final class EventBroadcaster implements AutoCloseable {
 
     /// The conditions at the last comparison; null before the start.
     public @Nullable InventoryConditions lastConditions() {
-        return lastConditions;
+        conditionsRead = true;
+return lastConditions;
     }
 
     /// Schedules a comparison within 200 ms, as something may have changed.
@@ -126,18 +128,17 @@ public final class EventBroadcaster implements AutoCloseable {
         if (!checkRequested.getAndSet(false) && ++intervals % (INTERVALS_PER_SECOND * secondsBetweenChecks()) != 0) {
             return;
         }
-        var previous = lastState;
+        conditionsRead = false;
+var previous = lastState;
         lastState = currentState();
         lastState.reportChanges(previous, this::clusterChanged, this::directorChanged);
         notifyStreams();
     }
 
-    /// A comparison reads every cluster, so many clusters are compared less often while nobody subscribes.
-    private int secondsBetweenChecks() {
-        return streams.isEmpty()
-                        && dependencies.snapshots().current().clusters().size() > FEW_CLUSTERS
-                ? 5
-                : 1;
+    /// A comparison reads every cluster, so it is frequent only for subscribers, and for readers of few clusters.
+private int secondsBetweenChecks() {
+boolean few = dependencies.snapshots().current().clusters().size() <= FEW_CLUSTERS;
+return !streams.isEmpty() || (few && conditionsRead) ? 1 : 5;
     }
 
     private ClusterStateForChangeEvents currentState() {
