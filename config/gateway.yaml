@@ -29,6 +29,8 @@ gateway:
   explain_history: 1000
   # How many threads relay traffic. 1..256. Default: one for each processor, as memory allows.
   # event_loops: 4
+  # Whether it relays synthetic traffic for up to 2 s before it listens, so that its first requests are fast. Default: true.
+  warm_up: true
   # When the gateway is overloaded, and answers a part of what its heaviest sources send with 503 and Retry-After.
   load_shedding:
     # An event loop is this late three times in a row; 0s for never. 0s..10s. Default: 500ms.

@@ -8,14 +8,15 @@ import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
+import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,23 +74,10 @@ final class GatewayCommand extends BaseCommand {
             out().flush();
             return 0;
         }
-        var folder = Files.createTempDirectory("usher-");
-        try {
-            return run(Files.writeString(folder.resolve("gateway.yaml"), yaml), () -> delete(folder));
-        } finally {
-            delete(folder);
-        }
-    }
+        try (var folder = TemporaryFolder.create("usher-")) {
+return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close); } }
 
-    private static void delete(Path folder) {
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (IOException _) {
-            // It is gone already, or stays among the system's temporary files.
-        }
-    }
-
-    private int run(Path file, Runnable afterStop) throws IOException {
+private int run(Path file, Runnable afterStop) throws IOException {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
@@ -97,7 +85,8 @@ final class GatewayCommand extends BaseCommand {
         LoggingSetup.install(configuration.log().format());
         MemoryBudget.ofThisProcess()
                 .checkEventLoops(file, configuration.gateway().eventLoops());
-        var systemd = SystemdNotifier.fromEnvironment();
+        if (configuration.gateway().warmUp() && isWarmUpAllowed()) { WarmUp.run(configuration, context().ticker(), afterStop); }
+var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
         try {
@@ -113,7 +102,16 @@ final class GatewayCommand extends BaseCommand {
         }
     }
 
-    /// Prints the first user's password, which is shown nowhere else and never logged.
+    /// The variable is for gateways without a file, and for files that older versions read too.
+private boolean isWarmUpAllowed() {
+var value = context().environment().getOrDefault("USHER_WARM_UP", "");
+return switch (value.strip().toLowerCase(Locale.ROOT)) {
+case "", "true", "on", "yes", "1" -> true;
+case "false", "off", "no", "0" -> false;
+default -> throw wrongUsage("USHER_WARM_UP: " + value + " (expected: true or false)");
+};}
+
+/// Prints the first user's password, which is shown nowhere else and never logged.
     private void printFirstUser(String email, String password) {
         out().println("First user: " + email + ", valid until admin.users has a user");
         out().println("Password, shown this once: " + password);

@@ -35,6 +35,7 @@ record QuickstartConfigRenderer(
                 gateway:
                   name: quickstart
                   data_dir: %s
+                  warm_up: false
                   shutdown: {ready_delay: 0s, drain_timeout: 3s}
                 store: {url: %s}
                 admin:

@@ -1,30 +1,40 @@
 package dev.usher.gateway.app.tools;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.app.quickstart.QuickstartDirectory;
 import dev.usher.gateway.app.quickstart.QuickstartPorts;
 import dev.usher.gateway.app.quickstart.QuickstartProcessDefinition;
 import dev.usher.gateway.app.quickstart.QuickstartProvisioner;
 import dev.usher.gateway.app.quickstart.SampleDirector;
+import dev.usher.gateway.app.warmup.WarmUpListener;
+import dev.usher.gateway.app.warmup.WarmUpTraffic;
+import dev.usher.gateway.core.config.process.LogSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/// Trains Java's AOT cache, which makes later starts fast: runs a whole quickstart and a command in this
-/// one process. Java writes the cache when the process exits. The launcher runs `usher rehearse` once after a
+/// Trains Java's AOT cache, which makes later starts fast: runs a whole quickstart, traffic of each protocol and
+/// a command in this one process.
+///
+/// Java writes the cache when the process exits. The launcher runs `usher rehearse` once after a
 /// build. Code that does not run within the time limit is only missing from the cache.
 ///
 /// @param folder for its files
 public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
 
-    private static final int ATTEMPTS_MAX = 200;
+    /// Java records the methods that it compiles, which it does after 256 calls. Some run only once in a round.
+private static final int ROUNDS = 150;
+
+private static final Duration TRAFFIC_TIME = Duration.ofSeconds(10);
+private static final int ATTEMPTS_MAX = 200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
     @Override
-    public Integer call() throws IOException, GeneralSecurityException, InterruptedException {
+    public Integer call() throws Exception {
         var directory = QuickstartDirectory.open(folder);
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
         var ports = IntStream.iterate(10_000, offset -> offset + 100)
@@ -39,7 +49,10 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
         for (int attempt = 0; attempt < ATTEMPTS_MAX && !provisioner.advance(); attempt++) {
             Thread.sleep(ATTEMPT_PAUSE);
         }
-        Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
+        for (var format : LogSettings.Format.values()) {
+new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, TRAFFIC_TIME).run(Files.createTempDirectory(folder, "traffic"), Ticker.system()).forEach(System.out::println);
+}
+Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
         return 0;
     }
 

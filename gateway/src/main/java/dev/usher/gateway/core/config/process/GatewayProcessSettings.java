@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.config.process;
 
+import static dev.usher.foundation.setting.Keys.bool;
 import static dev.usher.foundation.setting.Keys.duration;
 import static dev.usher.foundation.setting.Keys.integer;
 import static dev.usher.foundation.setting.Keys.optionalSection;
@@ -24,7 +25,7 @@ public record GatewayProcessSettings(
         String zone,
         LoadSheddingSettings loadShedding,
         int explainHistory,
-        @Nullable Integer eventLoops) {
+        @Nullable Integer eventLoops, boolean warmUp) {
 
     public static final int DEVICE_ACCOUNTS_DEFAULT = 10_000;
     public static final int EXPLAIN_HISTORY_DEFAULT = 1_000;
@@ -59,7 +60,10 @@ public record GatewayProcessSettings(
             integer("event_loops", 1, 256)
                     .defaultNote("one for each processor, as memory allows")
                     .doc("How many threads relay traffic. A UDP listener keeps its number of sockets in a takeover,"
-                            + " so it uses additional event loops only after a restart."));
+                            + " so it uses additional event loops only after a restart."),
+bool("warm_up", true).doc("Whether the gateway relays synthetic traffic for up to 2 seconds before it listens or takes over,"
++ " so that its first requests are fast. `USHER_WARM_UP=false` in the environment also turns"
++ " this off."));
 
     public record Shutdown(Duration readyDelay, Duration drainTimeout) {
         static final Section<Shutdown> KEYS = Section.of(

@@ -1,0 +1,170 @@
+package dev.usher.gateway.app.warmup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.usher.foundation.crypto.Sha256;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.control.publish.SnapshotBuilder;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.process.LogSettings;
+import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.environment.DataPlaneOptions;
+import dev.usher.gateway.data.environment.NettyResources;
+import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.observability.AccessLog;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.state.DeviceAccounts;
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
+import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.EndpointFailureListener;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A temporary data plane with its own event loop, metrics, access log and spools. Its listeners are on loopback, and
+/// lead only to a [WarmUpDirector]. *Confined to one thread.*
+final class WarmUpDataPlane implements AutoCloseable {
+
+    private static final String CONFIGURATION = """
+    version: 1
+    listeners: [%s]
+    clusters: [%s, %s]
+    """;
+    private static final String CLUSTER = """
+    {name: %1$s, type: pool, directors: [
+      {name: %1$s-1, address: 127.0.0.1, services: %2$s},
+      {name: %1$s-2, address: 127.0.0.1, services: %3$s}],
+     access: {restriction: {enabled: true, sources: [127.0.0.0/8]},
+      tokens: {enabled: true, list: [{name: agent, digest: '%4$s', expires: unlimited}]}}}""";
+    private static final int CONNECTIONS_PER_DIRECTOR = 256;
+
+    /// What the HTTP listeners require.
+    final String token = UUID.randomUUID().toString();
+
+    final NettyResources netty;
+
+    private final Ticker ticker;
+    private final Vertx vertx = EventLoopFactory.forDataPlane(1);
+    private final SnapshotHolder snapshots = new SnapshotHolder();
+    private final DirectorStateRegistry directors = new DirectorStateRegistry();
+    private final Deque<Runnable> stops = new ArrayDeque<>();
+
+    WarmUpDataPlane(Ticker ticker) {
+        this.ticker = ticker;
+        var real = EventLoopFactory.dataPlaneLoops(vertx, new ServerSockets(Map.of()));
+        this.netty = new NettyResources(real.acceptors(), real.eventLoops(), real.serverChannelFactory(), real.serverSockets(),
+                () -> reusingAddress(real.channelFactory().newChannel()), CONNECTIONS_PER_DIRECTOR, real.bufferBytes());
+    }
+
+    /// A closed connection keeps its port for a minute, and a real listener may need just that one.
+    private static Channel reusingAddress(Channel channel) {
+        channel.config().setOption(ChannelOption.SO_REUSEADDR, true);
+        return channel;
+    }
+
+    /// Starts the Directors, and writes the certificate.
+    GatewayConfiguration configure(List<WarmUpListener> listeners, Path folder) throws IOException, GeneralSecurityException, InterruptedException {
+        if (listeners.stream().anyMatch(WarmUpListener::tls)) {
+            Files.writeString(folder.resolve("tls.pem"), WarmUpCertificate.pem());
+        }
+        var yaml = CONFIGURATION.formatted(
+                listeners.stream().map(WarmUpListener::yaml).collect(Collectors.joining(", ")),
+                cluster("direct", token), cluster("spooled", UUID.randomUUID().toString()));
+        return GatewayConfiguration.parse("warm-up", yaml, folder, _ -> null).value();
+    }
+
+    private String cluster(String name, String accepted) throws IOException, InterruptedException {
+        var digest = TokenDigest.of(Sha256.create().digest(accepted.getBytes(US_ASCII)));
+        return CLUSTER.formatted(name, startDirector(), startDirector(), digest);
+    }
+
+    /// @return its `services`
+    private String startDirector() throws IOException, InterruptedException {
+        // It is never read, so the kernel discards the datagrams.
+        var udp = new DatagramSocket(0, WarmUpDirector.ADDRESS);
+        stops.push(udp::close);
+        return "{http: %s, grpc: %s, tcp: %s, udp: %s}".formatted(WarmUpDirector.serveHttp1(netty), WarmUpDirector.serveGrpc(netty), WarmUpDirector.serveHttp1(netty), udp.getLocalPort());
+    }
+
+    DataPlane build(GatewayConfiguration configuration, LogSettings.@Nullable AccessLogSettings logSettings) {
+        var settings = configuration.gateway();
+        var accessLog = AccessLog.open(logSettings);
+        stops.push(accessLog::close);
+        var meters = new GatewayMeters("warm-up", snapshots, directors, new DeviceAccounts(settings.deviceAccounts(), ticker));
+        var options = new DataPlaneOptions(settings.loadShedding(), _ -> false, settings.explainHistory(), null, settings.dataDir());
+        var dataPlane = new DataPlane(new DataPlaneDependencies(snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options), netty);
+        stops.push(dataPlane.spools()::close);
+        stops.push(() -> dataPlane.cutAll().join());
+        var snapshot = new SnapshotBuilder("").build(configuration.listeners(), configuration.clusters(), true);
+        snapshots.publish(_ -> new ConfigurationSnapshot(1, snapshot.listeners(), snapshot.clusters()));
+        setHealth("direct", DirectorHealth.UP);
+        return dataPlane;
+    }
+
+    /// @return the listener's port
+    int listen(DataPlane dataPlane, ListenerSettings settings) throws IOException, CertificateLoadException {
+        ReloadableCertificates certificates = null;
+        if (settings.tls() != null) {
+            certificates = ReloadableCertificates.open(settings.tls(), SystemInstantSource.INSTANCE);
+            stops.push(certificates::close);
+        }
+        var listener = dataPlane.bind(settings, certificates, null);
+        stops.push(listener::stopListening);
+        listener.start();
+        return listener.port();
+    }
+
+    /// Whether the listeners with a spool have no Director.
+    void setOutage(boolean outage) {
+        setHealth("spooled", outage ? DirectorHealth.DOWN : DirectorHealth.UP);
+    }
+
+    private void setHealth(String cluster, DirectorHealth health) {
+        for (var director : Objects.requireNonNull(snapshots.current().cluster(new ClusterName(cluster))).directors()) {
+            directors.of(director).updateHealthCheckStatus(new HealthStatus(health, "warm-up", ticker.nanos()));
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            stops.forEach(Runnable::run);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private static final class IgnoredFailures implements EndpointFailureListener {
+        @Override
+        public void onFailure(EndpointHealth endpoint) {}
+
+        @Override
+        public void onEjected(EndpointHealth endpoint) {}
+    }
+}

@@ -1,0 +1,60 @@
+package dev.usher.gateway.app.warmup;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.process.LogSettings;
+import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.data.tls.CertificateLoadException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Rounds of synthetic traffic through a [WarmUpDataPlane].
+///
+/// @param accessLog null for none
+/// @param timeLimit ends the traffic before its last round
+public record WarmUpTraffic(List<WarmUpListener> listeners, LogSettings.@Nullable Format accessLog, int rounds, Duration timeLimit) {
+
+    private static final Duration SPOOL_POLL_INTERVAL = Duration.ofMillis(5);
+
+    /// Returns when all that it has opened is closed.
+    ///
+    /// @param folder for its files, which the caller deletes
+    /// @return what the listeners have counted
+    public List<ListenerStatus> run(Path folder, Ticker ticker) throws IOException, GeneralSecurityException, CertificateLoadException, ExecutionException, InterruptedException {
+        long deadlineNanos = ticker.nanos() + timeLimit.toNanos();
+        LongSupplier nanosLeft = () -> deadlineNanos - ticker.nanos();
+        try (var temporary = new WarmUpDataPlane(ticker); var clients = new WarmUpClients(temporary.netty, temporary.token)) {
+            var configuration = temporary.configure(listeners, folder);
+            var dataPlane = temporary.build(configuration, accessLog == null ? null : new LogSettings.AccessLogSettings(accessLog, folder.resolve("access.log")));
+            var ports = new ArrayList<Integer>();
+            for (var listener : configuration.listeners()) {
+                ports.add(temporary.listen(dataPlane, listener));
+            }
+            long halfTimeNanos = nanosLeft.getAsLong() / 2;
+            for (int round = 0; round < rounds && nanosLeft.getAsLong() > 0; round++) {
+                temporary.setOutage(round < rounds / 2 && nanosLeft.getAsLong() > halfTimeNanos);
+                sendRound(clients, ports).completeOnTimeout(null, nanosLeft.getAsLong(), TimeUnit.NANOSECONDS).get();
+            }
+            while (nanosLeft.getAsLong() > 0 && dataPlane.spools().statuses().stream().anyMatch(spool -> spool.messages() > 0)) {
+                Thread.sleep(SPOOL_POLL_INTERVAL);
+            }
+            return dataPlane.listenerStatuses();
+        }
+    }
+
+    private CompletableFuture<Void> sendRound(WarmUpClients clients, List<Integer> ports) throws IOException {
+        var sent = new CompletableFuture<?>[ports.size()];
+        for (int i = 0; i < sent.length; i++) {
+            sent[i] = clients.sendRound(listeners.get(i), ports.get(i));
+        }
+        return CompletableFuture.allOf(sent);
+    }
+}
