@@ -377,6 +377,9 @@
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
+            <environmentVariables>
+              <USHER_WARM_UP>false</USHER_WARM_UP>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <!-- Several classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the

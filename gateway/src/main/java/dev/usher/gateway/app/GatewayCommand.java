@@ -75,9 +75,11 @@ final class GatewayCommand extends BaseCommand {
             return 0;
         }
         try (var folder = TemporaryFolder.create("usher-")) {
-return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close); } }
+            return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
+        }
+    }
 
-private int run(Path file, Runnable afterStop) throws IOException {
+    private int run(Path file, Runnable afterStop) throws IOException {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
@@ -85,8 +87,10 @@ private int run(Path file, Runnable afterStop) throws IOException {
         LoggingSetup.install(configuration.log().format());
         MemoryBudget.ofThisProcess()
                 .checkEventLoops(file, configuration.gateway().eventLoops());
-        if (configuration.gateway().warmUp() && isWarmUpAllowed()) { WarmUp.run(configuration, context().ticker(), afterStop); }
-var systemd = SystemdNotifier.fromEnvironment();
+        if (configuration.gateway().warmUp() && isWarmUpAllowed()) {
+            WarmUp.run(configuration, context().ticker(), afterStop);
+        }
+        var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
         try {
@@ -103,15 +107,16 @@ var systemd = SystemdNotifier.fromEnvironment();
     }
 
     /// The variable is for gateways without a file, and for files that older versions read too.
-private boolean isWarmUpAllowed() {
-var value = context().environment().getOrDefault("USHER_WARM_UP", "");
-return switch (value.strip().toLowerCase(Locale.ROOT)) {
-case "", "true", "on", "yes", "1" -> true;
-case "false", "off", "no", "0" -> false;
-default -> throw wrongUsage("USHER_WARM_UP: " + value + " (expected: true or false)");
-};}
+    private boolean isWarmUpAllowed() {
+        var value = context().environment().getOrDefault("USHER_WARM_UP", "");
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+            case "", "true", "on", "yes", "1" -> true;
+            case "false", "off", "no", "0" -> false;
+            default -> throw wrongUsage("USHER_WARM_UP: " + value + " (expected: true or false)");
+        };
+    }
 
-/// Prints the first user's password, which is shown nowhere else and never logged.
+    /// Prints the first user's password, which is shown nowhere else and never logged.
     private void printFirstUser(String email, String password) {
         out().println("First user: " + email + ", valid until admin.users has a user");
         out().println("Password, shown this once: " + password);

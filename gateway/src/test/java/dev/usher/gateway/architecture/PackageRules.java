@@ -244,8 +244,15 @@ record PackageRules(String root) {
                             "gateway.core",
                             "gateway.data",
                             "foundation")),
-            Map.entry("gateway.app.warmup", List.of("gateway.app.process", "gateway.control.publish", "gateway.core", "gateway.data", "foundation")),
-Map.entry("gateway.app.takeover", List.of("gateway.core", "gateway.data", "foundation")),
+            Map.entry(
+                    "gateway.app.warmup",
+                    List.of(
+                            "gateway.app.process",
+                            "gateway.control.publish",
+                            "gateway.core",
+                            "gateway.data",
+                            "foundation")),
+            Map.entry("gateway.app.takeover", List.of("gateway.core", "gateway.data", "foundation")),
             Map.entry("gateway.app.client", List.of("gateway.core", "foundation")),
             Map.entry("foundation.address", List.of("foundation.time")),
             Map.entry("foundation.log", List.of("foundation.time")),

@@ -80,6 +80,7 @@ public final class JavaProcess implements AutoCloseable {
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().put("USHER_WARM_UP", "false");
         builder.environment().putAll(environment);
         try {
             return new JavaProcess(builder.start(), log);

@@ -50,9 +50,13 @@ public final class LoggingSetup {
     }
 
     /// While the log is muted, events are discarded, and no logged error ends the start.
-public static void setMuted(boolean muted) { for (var handler : ROOT.getHandlers()) { handler.setLevel(muted ? Level.OFF : Level.ALL); } }
+    public static void setMuted(boolean muted) {
+        for (var handler : ROOT.getHandlers()) {
+            handler.setLevel(muted ? Level.OFF : Level.ALL);
+        }
+    }
 
-private static boolean screen(LogRecord event) {
+    private static boolean screen(LogRecord event) {
         // Event loops and timers only log what their tasks throw, so the start would go on without the task's work.
         // Buffers can run out by traffic alone.
         if (event.getThrown() instanceof Error error && !(error instanceof OutOfMemoryError)) {

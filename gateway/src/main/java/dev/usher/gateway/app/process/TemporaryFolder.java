@@ -9,12 +9,16 @@ import java.util.Comparator;
 /// A folder among the system's temporary files that only this user can read. Closing deletes it.
 public record TemporaryFolder(Path path) implements AutoCloseable {
 
-public static TemporaryFolder create(String prefix) throws IOException { return new TemporaryFolder(Files.createTempDirectory(prefix)); }
+    public static TemporaryFolder create(String prefix) throws IOException {
+        return new TemporaryFolder(Files.createTempDirectory(prefix));
+    }
 
-@Override public void close() {
+    @Override
+    public void close() {
         try (var files = Files.walk(path)) {
             files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         } catch (IOException _) {
             // It is gone already, or stays among the system's temporary files.
         }
-}}
+    }
+}

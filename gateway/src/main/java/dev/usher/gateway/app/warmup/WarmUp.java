@@ -27,8 +27,13 @@ public final class WarmUp {
     public static void run(GatewayConfiguration configuration, Ticker ticker, Runnable onSignal) {
         var accessLog = configuration.log().accessLog();
         var traffic = new WarmUpTraffic(
-                configuration.listeners().stream().map(WarmUpListener::like).distinct().toList(),
-                accessLog == null ? null : accessLog.format(), ROUNDS, TRAFFIC_TIME);
+                configuration.listeners().stream()
+                        .map(WarmUpListener::like)
+                        .distinct()
+                        .toList(),
+                accessLog == null ? null : accessLog.format(),
+                ROUNDS,
+                TRAFFIC_TIME);
         var task = new FutureTask<>(() -> {
             try (var folder = TemporaryFolder.create("usher-warm-up-")) {
                 return traffic.run(folder.path(), ticker);
@@ -37,9 +42,16 @@ public final class WarmUp {
         long startNanos = ticker.nanos();
         runQuietly(Thread.ofPlatform().daemon().name("warm-up").unstarted(task), onSignal);
         if (task.state() == FutureTask.State.SUCCESS) {
-            LOG.log(Level.INFO, "warmed up for {0} in {1} ms", traffic.listeners(), Long.toString(TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - startNanos)));
+            LOG.log(
+                    Level.INFO,
+                    "warmed up for {0} in {1} ms",
+                    traffic.listeners(),
+                    Long.toString(TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - startNanos)));
         } else {
-            LOG.log(Level.WARNING, "warm-up not finished, so the first requests may be slower: {0}", task.isDone() ? task.exceptionNow() : "timed out");
+            LOG.log(
+                    Level.WARNING,
+                    "warm-up not finished, so the first requests may be slower: {0}",
+                    task.isDone() ? task.exceptionNow() : "timed out");
         }
     }
 

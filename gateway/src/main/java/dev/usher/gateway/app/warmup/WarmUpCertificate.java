@@ -30,7 +30,14 @@ final class WarmUpCertificate {
         var algorithm = der(SEQUENCE, ECDSA_WITH_SHA256);
         var name = der(SEQUENCE, der(SET, der(SEQUENCE, COMMON_NAME, text(UTF8_STRING, "warm-up"))));
         var validity = der(SEQUENCE, text(UTC_TIME, "000101000000Z"), text(UTC_TIME, "491231000000Z"));
-        var signed = der(SEQUENCE, der(INTEGER, new byte[] {1}), algorithm, name, validity, name, keys.getPublic().getEncoded());
+        var signed = der(
+                SEQUENCE,
+                der(INTEGER, new byte[] {1}),
+                algorithm,
+                name,
+                validity,
+                name,
+                keys.getPublic().getEncoded());
         var signature = der(BIT_STRING, new byte[1], Signatures.sign(keys.getPrivate(), signed));
         return Pem.encode(Pem.CERTIFICATE, der(SEQUENCE, signed, algorithm, signature)) + Pem.format(keys.getPrivate());
     }

@@ -49,7 +49,7 @@ final class WarmUpClients implements AutoCloseable {
     WarmUpClients(NettyResources netty, String token) {
         this.netty = netty;
         this.http = List.of(
-                new Script(HTTP1, WarmUpMessages.http1Requests(token, 1024, 8192, 200, 32_768, 1024, 150_000)),
+                new Script(HTTP1, WarmUpMessages.http1Requests(token, 1024, 8192, 200, 32_768, 1024, 70_000)),
                 new Script(HTTP2, WarmUpMessages.http2Requests(token, false, 1024, 40_000, 200)),
                 new Script(HTTP2, WarmUpMessages.http2Requests(token, true, 1024, 40_000, 200)));
     }
@@ -74,13 +74,17 @@ final class WarmUpClients implements AutoCloseable {
     private static void sendDatagrams(InetSocketAddress address) throws IOException {
         try (var socket = new DatagramSocket(0, WarmUpDirector.ADDRESS)) {
             for (int i = 0; i < DATAGRAMS_PER_ROUND; i++) {
-                socket.send(new DatagramPacket(WarmUpMessages.DATAGRAM, WarmUpMessages.DATAGRAM.length - i / 4, address));
+                socket.send(
+                        new DatagramPacket(WarmUpMessages.DATAGRAM, WarmUpMessages.DATAGRAM.length - i / 4, address));
             }
         }
     }
 
     private void connect(InetSocketAddress address, @Nullable SslContext tls, WarmUpClient client) {
-        new Bootstrap().group(netty.eventLoops()).channelFactory(netty.channelFactory()).disableResolver()
+        new Bootstrap()
+                .group(netty.eventLoops())
+                .channelFactory(netty.channelFactory())
+                .disableResolver()
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -89,7 +93,9 @@ final class WarmUpClients implements AutoCloseable {
                         }
                         channel.pipeline().addLast(client);
                     }
-                }).connect(address).addListener(connected -> {
+                })
+                .connect(address)
+                .addListener(connected -> {
                     if (!connected.isSuccess()) {
                         client.done.completeExceptionally(connected.cause());
                     }
@@ -100,9 +106,15 @@ final class WarmUpClients implements AutoCloseable {
     private SslContext tlsContext(String alpn) throws SSLException {
         var context = tlsContexts.get(alpn);
         if (context == null) {
-            context = SslContextBuilder.forClient().sslProvider(SslProvider.OPENSSL_REFCNT)
-                    .trustManager(InsecureTrustManagerFactory.INSTANCE).endpointIdentificationAlgorithm(null)
-                    .applicationProtocolConfig(new ApplicationProtocolConfig(Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, alpn))
+            context = SslContextBuilder.forClient()
+                    .sslProvider(SslProvider.OPENSSL_REFCNT)
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null)
+                    .applicationProtocolConfig(new ApplicationProtocolConfig(
+                            Protocol.ALPN,
+                            SelectorFailureBehavior.NO_ADVERTISE,
+                            SelectedListenerFailureBehavior.ACCEPT,
+                            alpn))
                     .option(OpenSslContextOption.USE_TASKS, false)
                     .build();
             tlsContexts.put(alpn, context);

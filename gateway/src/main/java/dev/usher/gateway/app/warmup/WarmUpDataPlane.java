@@ -10,7 +10,6 @@ import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.process.LogSettings;
-import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
@@ -78,8 +77,14 @@ final class WarmUpDataPlane implements AutoCloseable {
     WarmUpDataPlane(Ticker ticker) {
         this.ticker = ticker;
         var real = EventLoopFactory.dataPlaneLoops(vertx, new ServerSockets(Map.of()));
-        this.netty = new NettyResources(real.acceptors(), real.eventLoops(), real.serverChannelFactory(), real.serverSockets(),
-                () -> reusingAddress(real.channelFactory().newChannel()), CONNECTIONS_PER_DIRECTOR, real.bufferBytes());
+        this.netty = new NettyResources(
+                real.acceptors(),
+                real.eventLoops(),
+                real.serverChannelFactory(),
+                real.serverSockets(),
+                () -> reusingAddress(real.channelFactory().newChannel()),
+                CONNECTIONS_PER_DIRECTOR,
+                real.bufferBytes());
     }
 
     /// A closed connection keeps its port for a minute, and a real listener may need just that one.
@@ -89,13 +94,15 @@ final class WarmUpDataPlane implements AutoCloseable {
     }
 
     /// Starts the Directors, and writes the certificate.
-    GatewayConfiguration configure(List<WarmUpListener> listeners, Path folder) throws IOException, GeneralSecurityException, InterruptedException {
+    GatewayConfiguration configure(List<WarmUpListener> listeners, Path folder)
+            throws IOException, GeneralSecurityException, InterruptedException {
         if (listeners.stream().anyMatch(WarmUpListener::tls)) {
             Files.writeString(folder.resolve("tls.pem"), WarmUpCertificate.pem());
         }
         var yaml = CONFIGURATION.formatted(
                 listeners.stream().map(WarmUpListener::yaml).collect(Collectors.joining(", ")),
-                cluster("direct", token), cluster("spooled", UUID.randomUUID().toString()));
+                cluster("direct", token),
+                cluster("spooled", UUID.randomUUID().toString()));
         return GatewayConfiguration.parse("warm-up", yaml, folder, _ -> null).value();
     }
 
@@ -109,16 +116,26 @@ final class WarmUpDataPlane implements AutoCloseable {
         // It is never read, so the kernel discards the datagrams.
         var udp = new DatagramSocket(0, WarmUpDirector.ADDRESS);
         stops.push(udp::close);
-        return "{http: %s, grpc: %s, tcp: %s, udp: %s}".formatted(WarmUpDirector.serveHttp1(netty), WarmUpDirector.serveGrpc(netty), WarmUpDirector.serveHttp1(netty), udp.getLocalPort());
+        return "{http: %s, grpc: %s, tcp: %s, udp: %s}"
+                .formatted(
+                        WarmUpDirector.serveHttp1(netty),
+                        WarmUpDirector.serveGrpc(netty),
+                        WarmUpDirector.serveHttp1(netty),
+                        udp.getLocalPort());
     }
 
     DataPlane build(GatewayConfiguration configuration, LogSettings.@Nullable AccessLogSettings logSettings) {
         var settings = configuration.gateway();
         var accessLog = AccessLog.open(logSettings);
         stops.push(accessLog::close);
-        var meters = new GatewayMeters("warm-up", snapshots, directors, new DeviceAccounts(settings.deviceAccounts(), ticker));
-        var options = new DataPlaneOptions(settings.loadShedding(), _ -> false, settings.explainHistory(), null, settings.dataDir());
-        var dataPlane = new DataPlane(new DataPlaneDependencies(snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options), netty);
+        var meters = new GatewayMeters(
+                "warm-up", snapshots, directors, new DeviceAccounts(settings.deviceAccounts(), ticker));
+        var options = new DataPlaneOptions(
+                settings.loadShedding(), _ -> false, settings.explainHistory(), null, settings.dataDir());
+        var dataPlane = new DataPlane(
+                new DataPlaneDependencies(
+                        snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options),
+                netty);
         stops.push(dataPlane.spools()::close);
         stops.push(() -> dataPlane.cutAll().join());
         var snapshot = new SnapshotBuilder("").build(configuration.listeners(), configuration.clusters(), true);
@@ -146,7 +163,8 @@ final class WarmUpDataPlane implements AutoCloseable {
     }
 
     private void setHealth(String cluster, DirectorHealth health) {
-        for (var director : Objects.requireNonNull(snapshots.current().cluster(new ClusterName(cluster))).directors()) {
+        for (var director : Objects.requireNonNull(snapshots.current().cluster(new ClusterName(cluster)))
+                .directors()) {
             directors.of(director).updateHealthCheckStatus(new HealthStatus(health, "warm-up", ticker.nanos()));
         }
     }

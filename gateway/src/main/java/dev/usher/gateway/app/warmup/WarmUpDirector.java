@@ -25,19 +25,28 @@ final class WarmUpDirector {
     private WarmUpDirector() {}
 
     /// @return the port
-static int serveHttp1(NettyResources netty) throws InterruptedException { return listen(netty, Http1Service::new); }
+    static int serveHttp1(NettyResources netty) throws InterruptedException {
+        return listen(netty, Http1Service::new);
+    }
 
-/// @return the port
-static int serveGrpc(NettyResources netty) throws InterruptedException { return listen(netty, GrpcService::new); }
+    /// @return the port
+    static int serveGrpc(NettyResources netty) throws InterruptedException {
+        return listen(netty, GrpcService::new);
+    }
 
     private static int listen(NettyResources netty, Supplier<ChannelHandler> service) throws InterruptedException {
-        var server = new ServerBootstrap().group(netty.eventLoops()).channelFactory(netty.serverChannelFactory())
+        var server = new ServerBootstrap()
+                .group(netty.eventLoops())
+                .channelFactory(netty.serverChannelFactory())
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline().addLast(service.get());
                     }
-                }).bind(ADDRESS, 0).sync().channel();
+                })
+                .bind(ADDRESS, 0)
+                .sync()
+                .channel();
         return ((InetSocketAddress) server.localAddress()).getPort();
     }
 

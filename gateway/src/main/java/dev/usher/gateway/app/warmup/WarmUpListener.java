@@ -10,7 +10,12 @@ import java.util.Locale;
 /// A kind of listener that runs code of its own. The warm-up has one listener for each kind in use.
 public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
 
-    public enum Traffic { HTTP, TCP, SYSLOG, UDP }
+    public enum Traffic {
+        HTTP,
+        TCP,
+        SYSLOG,
+        UDP
+    }
 
     /// Together they run the code of all kinds.
     public static final List<WarmUpListener> ALL = List.of(
@@ -34,8 +39,9 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
     /// Its entry in the configuration of [WarmUpDataPlane].
     String yaml() {
         var keys = switch (traffic) {
-            case HTTP -> "token: required, routes: [{match: {path_prefix: /grpc}, target: {cluster: %1$s, service: grpc}},"
-                    + " {target: {cluster: %1$s, service: http}}]";
+            case HTTP ->
+                "token: required, routes: [{match: {path_prefix: /grpc}, target: {cluster: %1$s, service: grpc}},"
+                        + " {target: {cluster: %1$s, service: http}}]";
             case TCP -> "protocol: tcp, token: not_required, target: {cluster: %s, service: tcp}";
             case SYSLOG -> "protocol: tcp, framing: auto, token: not_required, target: {cluster: %s, service: tcp}";
             case UDP -> "protocol: udp, token: not_required, target: {cluster: %s, service: udp}";

@@ -25,8 +25,10 @@ final class WarmUpMessages {
     static final char REQUEST_END = '~';
 
     static final String RESPONSE_BODY = "{\"partialSuccess\":{}}";
-    static final byte[] HTTP1_RESPONSE = ascii("HTTP/1.1 200 OK\r\nServer: warm-up\r\nDate: Thu, 01 Jan 2026 00:00:00 GMT\r\n"
-            + "Connection: keep-alive\r\nContent-Type: application/json\r\nContent-Length: " + RESPONSE_BODY.length() + "\r\n\r\n" + RESPONSE_BODY);
+    static final byte[] HTTP1_RESPONSE =
+            ascii("HTTP/1.1 200 OK\r\nServer: warm-up\r\nDate: Thu, 01 Jan 2026 00:00:00 GMT\r\n"
+                    + "Connection: keep-alive\r\nContent-Type: application/json\r\nContent-Length: "
+                    + RESPONSE_BODY.length() + "\r\n\r\n" + RESPONSE_BODY);
 
     private static final String SYSLOG = "<134>1 2026-01-01T00:00:00Z host warm-up 1 - - " + "event ".repeat(20);
     private static final int MESSAGES_PER_WRITE = 16;
@@ -36,9 +38,11 @@ final class WarmUpMessages {
     static final byte[] SYSLOG_LINES = ascii((SYSLOG + "\n").repeat(MESSAGES_PER_WRITE));
     static final byte[] SYSLOG_COUNTED = ascii((SYSLOG.length() + " " + SYSLOG).repeat(MESSAGES_PER_WRITE));
 
-    private static final byte[] GRPC_HEAD = encode(new DefaultHttp2HeadersEncoder(),
+    private static final byte[] GRPC_HEAD = encode(
+            new DefaultHttp2HeadersEncoder(),
             new DefaultHttp2Headers().status("200").add("content-type", "application/grpc"));
-    private static final byte[] GRPC_TRAILERS = encode(new DefaultHttp2HeadersEncoder(), new DefaultHttp2Headers().add("grpc-status", "0"));
+    private static final byte[] GRPC_TRAILERS =
+            encode(new DefaultHttp2HeadersEncoder(), new DefaultHttp2Headers().add("grpc-status", "0"));
 
     private WarmUpMessages() {}
 
@@ -47,13 +51,15 @@ final class WarmUpMessages {
         return Arrays.stream(bodyBytes)
                 .mapToObj(size -> ascii("POST /v1/logs HTTP/1.1\r\nHost: localhost:4318\r\nUser-Agent: warm-up\r\n"
                         + "Accept-Encoding: gzip\r\nAuthorization: Bearer " + token
-                        + "\r\nContent-Type: application/x-protobuf\r\nContent-Length: " + size + "\r\n\r\n" + body(size)))
+                        + "\r\nContent-Type: application/x-protobuf\r\nContent-Length: " + size + "\r\n\r\n"
+                        + body(size)))
                 .toList();
     }
 
     /// The requests of one connection, whose bodies together must fit into its first window of 64 KiB.
     static List<byte[]> http2Requests(String token, boolean grpc, int... bodyBytes) {
-        var encoder = new DefaultHttp2HeadersEncoder(DefaultHttp2HeadersEncoder.NEVER_SENSITIVE, true, 16, /* huffCodeThreshold= */ 0);
+        var encoder = new DefaultHttp2HeadersEncoder(
+                DefaultHttp2HeadersEncoder.NEVER_SENSITIVE, true, 16, /* huffCodeThreshold= */ 0);
         var requests = new ArrayList<byte[]>();
         for (int size : bodyBytes) {
             int stream = 2 * requests.size() + 1;
@@ -61,12 +67,21 @@ final class WarmUpMessages {
             if (stream == 1) {
                 writeSettings(out.writeBytes(ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")));
             }
-            var head = new DefaultHttp2Headers().method("POST").scheme("http").authority("localhost:4317")
-                    .add("user-agent", "warm-up").add("authorization", "Bearer " + token);
+            var head = new DefaultHttp2Headers()
+                    .method("POST")
+                    .scheme("http")
+                    .authority("localhost:4317")
+                    .add("user-agent", "warm-up")
+                    .add("authorization", "Bearer " + token);
             if (grpc) {
-                head.path("/grpc/Export").add("content-type", "application/grpc").add("te", "trailers").add("grpc-timeout", "10S");
+                head.path("/grpc/Export")
+                        .add("content-type", "application/grpc")
+                        .add("te", "trailers")
+                        .add("grpc-timeout", "10S");
             } else {
-                head.path("/v1/logs").add("content-type", "application/x-protobuf").addInt("content-length", size);
+                head.path("/v1/logs")
+                        .add("content-type", "application/x-protobuf")
+                        .addInt("content-length", size);
             }
             writeFrame(out, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream, encode(encoder, head));
             writeData(out, stream, grpc ? grpcMessage(body(size)) : ascii(body(size)));
@@ -77,8 +92,21 @@ final class WarmUpMessages {
 
     /// Also acknowledges those of the peer, and opens the connection's window for more than a warm-up sends.
     static ByteBuf writeSettings(ByteBuf out) {
-        writeFrame(out, Http2FrameTypes.SETTINGS, 0, 0, ByteBuffer.allocate(6).putChar(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE).putInt(1 << 20).array());
-        writeFrame(out, Http2FrameTypes.WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(1 << 30).array());
+        writeFrame(
+                out,
+                Http2FrameTypes.SETTINGS,
+                0,
+                0,
+                ByteBuffer.allocate(6)
+                        .putChar(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE)
+                        .putInt(1 << 20)
+                        .array());
+        writeFrame(
+                out,
+                Http2FrameTypes.WINDOW_UPDATE,
+                0,
+                0,
+                ByteBuffer.allocate(4).putInt(1 << 30).array());
         writeFrame(out, Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0, new byte[0]);
         return out;
     }
@@ -93,12 +121,21 @@ final class WarmUpMessages {
     private static void writeData(ByteBuf out, int stream, byte[] body) {
         for (int from = 0; from < body.length; from += FRAME_BYTES_MAX) {
             int to = Math.min(body.length, from + FRAME_BYTES_MAX);
-            writeFrame(out, Http2FrameTypes.DATA, to == body.length ? Http2Flags.END_STREAM : 0, stream, Arrays.copyOfRange(body, from, to));
+            writeFrame(
+                    out,
+                    Http2FrameTypes.DATA,
+                    to == body.length ? Http2Flags.END_STREAM : 0,
+                    stream,
+                    Arrays.copyOfRange(body, from, to));
         }
     }
 
     private static void writeFrame(ByteBuf out, byte type, int flags, int stream, byte[] payload) {
-        out.writeMedium(payload.length).writeByte(type).writeByte(flags).writeInt(stream).writeBytes(payload);
+        out.writeMedium(payload.length)
+                .writeByte(type)
+                .writeByte(flags)
+                .writeInt(stream)
+                .writeBytes(payload);
     }
 
     private static byte[] encode(DefaultHttp2HeadersEncoder encoder, Http2Headers headers) {
@@ -112,7 +149,11 @@ final class WarmUpMessages {
     }
 
     private static byte[] grpcMessage(String text) {
-        return ByteBuffer.allocate(5 + text.length()).put((byte) 0).putInt(text.length()).put(ascii(text)).array();
+        return ByteBuffer.allocate(5 + text.length())
+                .put((byte) 0)
+                .putInt(text.length())
+                .put(ascii(text))
+                .array();
     }
 
     private static String body(int bytes) {

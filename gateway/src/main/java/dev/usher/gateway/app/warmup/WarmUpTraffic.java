@@ -20,20 +20,29 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param accessLog null for none
 /// @param timeLimit ends the traffic before its last round
-public record WarmUpTraffic(List<WarmUpListener> listeners, LogSettings.@Nullable Format accessLog, int rounds, Duration timeLimit) {
+public record WarmUpTraffic(
+        List<WarmUpListener> listeners, LogSettings.@Nullable Format accessLog, int rounds, Duration timeLimit) {
 
-    private static final Duration SPOOL_POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration LAST_ROUND_TIME = Duration.ofMillis(200);
 
     /// Returns when all that it has opened is closed.
     ///
     /// @param folder for its files, which the caller deletes
     /// @return what the listeners have counted
-    public List<ListenerStatus> run(Path folder, Ticker ticker) throws IOException, GeneralSecurityException, CertificateLoadException, ExecutionException, InterruptedException {
+    public List<ListenerStatus> run(Path folder, Ticker ticker)
+            throws IOException, GeneralSecurityException, CertificateLoadException, ExecutionException,
+                    InterruptedException {
         long deadlineNanos = ticker.nanos() + timeLimit.toNanos();
         LongSupplier nanosLeft = () -> deadlineNanos - ticker.nanos();
-        try (var temporary = new WarmUpDataPlane(ticker); var clients = new WarmUpClients(temporary.netty, temporary.token)) {
+        try (var temporary = new WarmUpDataPlane(ticker);
+                var clients = new WarmUpClients(temporary.netty, temporary.token)) {
             var configuration = temporary.configure(listeners, folder);
-            var dataPlane = temporary.build(configuration, accessLog == null ? null : new LogSettings.AccessLogSettings(accessLog, folder.resolve("access.log")));
+            var dataPlane = temporary.build(
+                    configuration,
+                    accessLog == null
+                            ? null
+                            : new LogSettings.AccessLogSettings(accessLog, folder.resolve("access.log")));
             var ports = new ArrayList<Integer>();
             for (var listener : configuration.listeners()) {
                 ports.add(temporary.listen(dataPlane, listener));
@@ -41,13 +50,24 @@ public record WarmUpTraffic(List<WarmUpListener> listeners, LogSettings.@Nullabl
             long halfTimeNanos = nanosLeft.getAsLong() / 2;
             for (int round = 0; round < rounds && nanosLeft.getAsLong() > 0; round++) {
                 temporary.setOutage(round < rounds / 2 && nanosLeft.getAsLong() > halfTimeNanos);
-                sendRound(clients, ports).completeOnTimeout(null, nanosLeft.getAsLong(), TimeUnit.NANOSECONDS).get();
+                sendRound(clients, ports)
+                        .completeOnTimeout(
+                                null, nanosLeft.getAsLong() + LAST_ROUND_TIME.toNanos(), TimeUnit.NANOSECONDS)
+                        .get();
             }
-            while (nanosLeft.getAsLong() > 0 && dataPlane.spools().statuses().stream().anyMatch(spool -> spool.messages() > 0)) {
-                Thread.sleep(SPOOL_POLL_INTERVAL);
+            while (nanosLeft.getAsLong() > 0
+                    && dataPlane.listenerStatuses().stream().anyMatch(WarmUpTraffic::isBusy)) {
+                Thread.sleep(POLL_INTERVAL);
             }
             return dataPlane.listenerStatuses();
         }
+    }
+
+    private static boolean isBusy(ListenerStatus listener) {
+        var ledger = listener.ledger();
+        return ledger == null
+                ? listener.connections() > 0
+                : ledger.received() == 0 || ledger.waiting() + ledger.spooled() > 0;
     }
 
     private CompletableFuture<Void> sendRound(WarmUpClients clients, List<Integer> ports) throws IOException {

@@ -67,6 +67,8 @@ final class ServerTlsContextFactory {
         try {
             var builder = SslContextBuilder.forServer(certificate.key(), certificate.chain())
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
+                    // The key passes through a store in memory; PKCS #12 would spend 20,000 rounds of PBKDF2 on it.
+                    .keyStoreType("JKS")
                     // Without one, each context would load and keep the JDK's more than hundred authorities.
                     .trustManager(JdkTls.trusting(List.of()))
                     .protocols(minVersion == MinVersion.TLS_1_3 ? List.of("TLSv1.3") : List.of("TLSv1.3", "TLSv1.2"))

@@ -109,7 +109,8 @@ class GatewayConfigurationTest {
                         "eu-west-1a",
                         LoadSheddingSettings.DEFAULT,
                         1_000,
-                        null, true));
+                        null,
+                        true));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
         assertThat(configuration.log().format()).isEqualTo(LogSettings.Format.TEXT);
         assertThat(configuration.log().accessLog()).isEqualTo(new AccessLogSettings(LogSettings.Format.JSON, null));

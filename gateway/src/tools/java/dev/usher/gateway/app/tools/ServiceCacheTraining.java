@@ -26,16 +26,23 @@ import java.util.stream.IntStream;
 /// @param folder for its files
 public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
 
-    /// Java records the methods that it compiles, which it does after 256 calls. Some run only once in a round.
-private static final int ROUNDS = 150;
+    /// Java records the methods that it compiles, which it does after 256 calls. Those for a new connection run
+    /// at least twice in a round, and there are so many rounds for each of the two formats of the access log.
+    private static final int ROUNDS = 70;
 
-private static final Duration TRAFFIC_TIME = Duration.ofSeconds(10);
-private static final int ATTEMPTS_MAX = 200;
+    private static final Duration TRAFFIC_TIME = Duration.ofSeconds(20);
+
+    private static final int ATTEMPTS_MAX = 200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
     @Override
     public Integer call() throws Exception {
         var directory = QuickstartDirectory.open(folder);
+        // First, since the quickstart would take the processors, and its sidecars would fill the cache meanwhile.
+        for (var format : LogSettings.Format.values()) {
+            new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, TRAFFIC_TIME)
+                    .run(Files.createTempDirectory(folder, "traffic"), Ticker.system());
+        }
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
         var ports = IntStream.iterate(10_000, offset -> offset + 100)
                 .limit(100)
@@ -49,10 +56,7 @@ private static final int ATTEMPTS_MAX = 200;
         for (int attempt = 0; attempt < ATTEMPTS_MAX && !provisioner.advance(); attempt++) {
             Thread.sleep(ATTEMPT_PAUSE);
         }
-        for (var format : LogSettings.Format.values()) {
-new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, TRAFFIC_TIME).run(Files.createTempDirectory(folder, "traffic"), Ticker.system()).forEach(System.out::println);
-}
-Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
+        Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
         return 0;
     }
 

@@ -25,7 +25,8 @@ public record GatewayProcessSettings(
         String zone,
         LoadSheddingSettings loadShedding,
         int explainHistory,
-        @Nullable Integer eventLoops, boolean warmUp) {
+        @Nullable Integer eventLoops,
+        boolean warmUp) {
 
     public static final int DEVICE_ACCOUNTS_DEFAULT = 10_000;
     public static final int EXPLAIN_HISTORY_DEFAULT = 1_000;
@@ -61,9 +62,11 @@ public record GatewayProcessSettings(
                     .defaultNote("one for each processor, as memory allows")
                     .doc("How many threads relay traffic. A UDP listener keeps its number of sockets in a takeover,"
                             + " so it uses additional event loops only after a restart."),
-bool("warm_up", true).doc("Whether the gateway relays synthetic traffic for up to 2 seconds before it listens or takes over,"
-+ " so that its first requests are fast. `USHER_WARM_UP=false` in the environment also turns"
-+ " this off."));
+            bool("warm_up", true)
+                    .doc(
+                            "Whether the gateway relays synthetic traffic for up to 2 seconds before it listens or takes over,"
+                                    + " so that its first requests are fast. `USHER_WARM_UP=false` in the environment also turns"
+                                    + " this off."));
 
     public record Shutdown(Duration readyDelay, Duration drainTimeout) {
         static final Section<Shutdown> KEYS = Section.of(
