@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.PasswordHash.Cost;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,7 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /// Hashes and verifies passwords with argon2id. The hash's cost determines memory and time of a call.
-public final class Argon2 {
+public final class Argon2 implements UsesBouncyCastle {
 
     private static final int SALT_BYTES = 16;
     private static final int HASH_BYTES = 32;

@@ -11,7 +11,7 @@ final class Argon2Memory {
     /// Of 1 KiB each: two passwords at the highest cost.
     private static final int BLOCKS_MAX = 256 * 1024;
 
-    /// Not of the interface `BlockPool`, which the verifier would load, and with it the signed jar's manifest of 3 MiB.
+    /// Not of the interface `BlockPool`, which the verifier would load, and with it the signed jar's large manifest.
 private SoftReference<FixedBlockPool> kept = new SoftReference<>(null);
 
     synchronized FixedBlockPool pool() {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.certificate;
 
+import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.pem.Pem;
