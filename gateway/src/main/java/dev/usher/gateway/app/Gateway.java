@@ -75,8 +75,8 @@ final class Gateway {
         // Each health check cancels a timer, which would otherwise still wake the thread.
         scheduler.setRemoveOnCancelPolicy(true);
         var timers = new AlignedTimers(Timers.on(scheduler), ticker);
-var context = new StartupContext(
-                () -> configuration, startupSockets, new SnapshotHolder(), ticker, timers, stops);
+        var context =
+                new StartupContext(() -> configuration, startupSockets, new SnapshotHolder(), ticker, timers, stops);
 
         // What the others use, and what lasts until they have stopped.
         this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);
@@ -103,9 +103,9 @@ var context = new StartupContext(
                 options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
         this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);
         listen(context);
-if (LinuxProcessMemory.isReleasable()) {
-stops.push(new IdleMemoryRelease(meters()::trafficCount, new LinuxProcessMemory()).start(timers)::cancel);
-}
+        if (LinuxProcessMemory.isReleasable()) {
+            stops.push(new IdleMemoryRelease(meters()::trafficCount, new LinuxProcessMemory()).start(timers)::cancel);
+        }
     }
 
     private void listen(StartupContext context) {

@@ -28,7 +28,8 @@ public final class LinuxProcessMemory implements IdleMemoryRelease.Memory {
         var flags = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         return "Linux".equals(System.getProperty("os.name"))
                 && Stream.of("AlwaysPreTouch", "UseLargePages", "UseTransparentHugePages")
-                        .noneMatch(flag -> Boolean.parseBoolean(flags.getVMOption(flag).getValue()));
+                        .noneMatch(flag ->
+                                Boolean.parseBoolean(flags.getVMOption(flag).getValue()));
     }
 
     @Override

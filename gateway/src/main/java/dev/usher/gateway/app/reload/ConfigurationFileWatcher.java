@@ -65,14 +65,15 @@ public final class ConfigurationFileWatcher {
     /// or reached through another link.
     static Map<Path, String> fingerprints(Collection<Path> files) {
         var fingerprints = new HashMap<Path, String>();
-files.forEach(file -> fingerprints.put(file, fingerprint(file)));
-return fingerprints;
+        files.forEach(file -> fingerprints.put(file, fingerprint(file)));
+        return fingerprints;
     }
 
     private static String fingerprint(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " " + attributes.fileKey();
+            return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " "
+                    + attributes.fileKey();
         } catch (IOException _) {
             return "missing";
         }

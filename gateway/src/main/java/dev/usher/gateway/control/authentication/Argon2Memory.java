@@ -12,7 +12,7 @@ final class Argon2Memory {
     private static final int BLOCKS_MAX = 256 * 1024;
 
     /// Not of the interface `BlockPool`, which the verifier would load, and with it the signed jar's large manifest.
-private SoftReference<FixedBlockPool> kept = new SoftReference<>(null);
+    private SoftReference<FixedBlockPool> kept = new SoftReference<>(null);
 
     synchronized FixedBlockPool pool() {
         var pool = kept.get();

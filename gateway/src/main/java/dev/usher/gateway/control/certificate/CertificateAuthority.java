@@ -1,8 +1,8 @@
 package dev.usher.gateway.control.certificate;
 
-import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.foundation.crypto.Sha256;
 import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;

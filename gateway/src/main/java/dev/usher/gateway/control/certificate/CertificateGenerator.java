@@ -1,9 +1,9 @@
 package dev.usher.gateway.control.certificate;
 
-import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.membership.mesh.MeshIdentity;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,7 +37,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Generates ECDSA P-256 keys with their certificates. *Thread-safe.*
-public record CertificateGenerator(Instant notBefore, Instant notAfter, SecureRandom random) {
+public record CertificateGenerator(Instant notBefore, Instant notAfter, SecureRandom random)
+        implements UsesBouncyCastle {
     private static final Duration CLOCK_LEEWAY = Duration.ofHours(1);
     private static final int SERIAL_BITS = 120;
 

@@ -54,14 +54,17 @@ record CredentialExpiry(
         }
         for (var cluster : declared) {
             first.remove(cluster.name());
-ValidToken earliest = null;
+            ValidToken earliest = null;
             for (var token : cluster.access().tokens().list()) {
                 var end = token.expires();
                 long expires = end == null ? Long.MAX_VALUE : end.toEpochMilli();
-                if (expires > now && (earliest == null || expires < earliest.expires) && !revoked.contains(token.digest())) {
-earliest = new ValidToken(token.name(), expires);
-first.put(cluster.name(), earliest);
-}}
+                if (expires > now
+                        && (earliest == null || expires < earliest.expires)
+                        && !revoked.contains(token.digest())) {
+                    earliest = new ValidToken(token.name(), expires);
+                    first.put(cluster.name(), earliest);
+                }
+            }
         }
         return first;
     }

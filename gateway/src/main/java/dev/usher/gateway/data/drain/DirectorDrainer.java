@@ -2,7 +2,6 @@ package dev.usher.gateway.data.drain;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
-import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
@@ -31,8 +30,8 @@ public final class DirectorDrainer {
     private final Ticker ticker;
     private final Consumer<DirectorRuntimeState> closeIdle;
     private final Map<DirectorRuntimeState, Drain> drains = new HashMap<>();
-private @Nullable Timers timers;
-private Timers.@Nullable ScheduledTask checks;
+    private @Nullable Timers timers;
+    private Timers.@Nullable ScheduledTask checks;
 
     /// @param cutExchanges cuts the exchanges in flight with a Director, and returns how many
     /// @param onDrained called once for each drain that ends; must not block
@@ -52,9 +51,9 @@ private Timers.@Nullable ScheduledTask checks;
 
     /// Starts checking the drains periodically.
     public synchronized void start(Timers timers) {
-this.timers = timers;
-scheduleChecks();
-}
+        this.timers = timers;
+        scheduleChecks();
+    }
 
     /// Starts the new drains of `snapshot`, and forgets those that have ended or were undone.
     public synchronized void apply(ConfigurationSnapshot snapshot) {
@@ -67,17 +66,17 @@ scheduleChecks();
             }
         }
         drains.keySet().retainAll(draining);
-scheduleChecks();
-}
+        scheduleChecks();
+    }
 
-private void scheduleChecks() {
-if (checks != null && drains.isEmpty()) {
-checks.cancel();
-checks = null;
-} else if (checks == null && timers != null && !drains.isEmpty()) {
-checks = timers.every(CHECK_INTERVAL, this::checkDrains);
-}
-}
+    private void scheduleChecks() {
+        if (checks != null && drains.isEmpty()) {
+            checks.cancel();
+            checks = null;
+        } else if (checks == null && timers != null && !drains.isEmpty()) {
+            checks = timers.every(CHECK_INTERVAL, this::checkDrains);
+        }
+    }
 
     private void startDrain(DirectorRuntimeState state, long deadlineNanos) {
         var existing = drains.get(state);

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 /// least so many files are open. *Thread-safe:* one volatile field, which is static as the limit is the process's.
 public final class ProcessFiles {
     private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
-private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
+    private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
     private static final int RESERVE_MAX = 256;
     private static final int RESERVE_SHARE = 8;
 
@@ -36,8 +36,8 @@ private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperati
     /// Follows a change by `prlimit`.
     public static void refreshLimit() {
         if (LINUX && SYSTEM instanceof UnixOperatingSystemMXBean unix) {
-limit = unix.getMaxFileDescriptorCount();
-}
+            limit = unix.getMaxFileDescriptorCount();
+        }
     }
 
     /// How many files are open; 0 if the system does not tell. Blocks.

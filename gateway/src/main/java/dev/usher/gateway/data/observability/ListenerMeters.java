@@ -94,8 +94,12 @@ public final class ListenerMeters {
     /// The number of exchanges that have ended.
     public long requests() {
         long sum = 0;
-for (var meters : byCluster.values()) { for (var count : meters.requests) { sum += count.sum(); } }
-return sum;
+        for (var meters : byCluster.values()) {
+            for (var count : meters.requests) {
+                sum += count.sum();
+            }
+        }
+        return sum;
     }
 
     /// The most frequent cause comes first.

@@ -58,10 +58,10 @@ public final class StreamRebalancer {
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private long periods;
-private boolean hasStreams;
+    private boolean hasStreams;
 
-/// Of the snapshot at the last observation, if all Directors were in rotation and no step was due; else -1.
-private long steadyVersion = -1;
+    /// Of the snapshot at the last observation, if all Directors were in rotation and no step was due; else -1.
+    private long steadyVersion = -1;
 
     private record ServiceKey(ClusterName cluster, ServiceName service) {}
 
@@ -122,10 +122,13 @@ private long steadyVersion = -1;
         var snapshot = shared.snapshots().current();
         targets.expire(now - RebalancePlanner.RECONNECT_NANOS);
         periods++;
-if (periods % PERIODS_PER_COUNT != 0 && isSteady(snapshot)) { return; }
-var due = observe(snapshot, now);
-boolean allInRotation = observed.values().stream().noneMatch(service -> service.inRotation.containsValue(false));
-steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
+        if (periods % PERIODS_PER_COUNT != 0 && isSteady(snapshot)) {
+            return;
+        }
+        var due = observe(snapshot, now);
+        boolean allInRotation =
+                observed.values().stream().noneMatch(service -> service.inRotation.containsValue(false));
+        steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
         var count = counting;
         if (count != null && count.isDone()) {
             counting = null;
@@ -140,15 +143,19 @@ steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
     }
 
     /// Whether there is no stream to move and no change to take note of.
-private boolean isSteady(ConfigurationSnapshot snapshot) {
-if (hasStreams || counting != null || !requests.isEmpty() || snapshot.version() != steadyVersion) { return false; }
-for (var director : shared.directorStates().all()) {
-if (!director.isUpWithoutEjection()) { return false; }
-}
-return true;
-}
+    private boolean isSteady(ConfigurationSnapshot snapshot) {
+        if (hasStreams || counting != null || !requests.isEmpty() || snapshot.version() != steadyVersion) {
+            return false;
+        }
+        for (var director : shared.directorStates().all()) {
+            if (!director.isUpWithoutEjection()) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-/// Returns the services whose next step is due.
+    /// Returns the services whose next step is due.
     private Set<ServiceKey> observe(ConfigurationSnapshot snapshot, long now) {
         var due = new HashSet<ServiceKey>();
         var next = new HashMap<ServiceKey, RebalancePlanner<DirectorRuntimeState>>();
@@ -286,7 +293,7 @@ return true;
 
     private void onCounted(List<Census> counts, Set<ServiceKey> due, long now) {
         hasStreams = !counts.isEmpty();
-var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
+        var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
         var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
         observed.forEach((key, service) -> {
             Function<DirectorRuntimeState, List<Census>> streamsOf =

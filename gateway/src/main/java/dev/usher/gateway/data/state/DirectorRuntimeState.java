@@ -104,11 +104,15 @@ public final class DirectorRuntimeState {
     }
 
     public boolean isUpWithoutEjection() {
-for (var endpoint : endpoints.values()) { if (endpoint.ejection() != null) { return false; } }
-return checkedHealth() == DirectorHealth.UP;
-}
+        for (var endpoint : endpoints.values()) {
+            if (endpoint.ejection() != null) {
+                return false;
+            }
+        }
+        return checkedHealth() == DirectorHealth.UP;
+    }
 
-/// Its health by health checks; if they pass, the first ejection of one of its services.
+    /// Its health by health checks; if they pass, the first ejection of one of its services.
     public HealthStatus healthStatus() {
         var status = healthCheckStatus;
         if (status.health != DirectorHealth.UP || isUpWithoutEjection()) {

@@ -47,7 +47,7 @@ public final class EventBroadcaster implements AutoCloseable {
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
     private volatile @Nullable InventoryConditions lastConditions;
     private volatile boolean conditionsRead;
-private int intervals;
+    private int intervals;
     private volatile boolean closed;
 
     /// An API user who opens an event stream.
@@ -87,7 +87,7 @@ private int intervals;
     /// The conditions at the last comparison; null before the start.
     public @Nullable InventoryConditions lastConditions() {
         conditionsRead = true;
-return lastConditions;
+        return lastConditions;
     }
 
     /// Schedules a comparison within 200 ms, as something may have changed.
@@ -129,16 +129,16 @@ return lastConditions;
             return;
         }
         conditionsRead = false;
-var previous = lastState;
+        var previous = lastState;
         lastState = currentState();
         lastState.reportChanges(previous, this::clusterChanged, this::directorChanged);
         notifyStreams();
     }
 
     /// A comparison reads every cluster, so it is frequent only for subscribers, and for readers of few clusters.
-private int secondsBetweenChecks() {
-boolean few = dependencies.snapshots().current().clusters().size() <= FEW_CLUSTERS;
-return !streams.isEmpty() || (few && conditionsRead) ? 1 : 5;
+    private int secondsBetweenChecks() {
+        boolean few = dependencies.snapshots().current().clusters().size() <= FEW_CLUSTERS;
+        return !streams.isEmpty() || (few && conditionsRead) ? 1 : 5;
     }
 
     private ClusterStateForChangeEvents currentState() {

@@ -1,0 +1,69 @@
+package dev.usher.gateway.app.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.TestCertificates;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+class IdleFootprintIT {
+
+    @Test
+    void onlyPagesWithinTheGivenBytesAreDiscarded() {
+        var bytes = new byte[300_000];
+        Arrays.fill(bytes, (byte) 1);
+
+        // A collection at the wrong moment makes Linux refuse.
+        Eventually.holds("pages are discarded", Duration.ofSeconds(30), () -> {
+            ResidentPages.discard(MemorySegment.ofArray(bytes).asSlice(1, bytes.length - 2));
+            return bytes[bytes.length / 2] == 0;
+        });
+
+        assertThat(bytes).startsWith(1).endsWith(1);
+    }
+
+    @Test
+    void librariesThatTheFileDoesNotNeedAreNotRead(@TempDir Path folder) throws IOException {
+        var ports = new LocalPorts();
+        new TestCertificates().issue(folder, "server", "localhost");
+        var log = folder.resolve("classes.log");
+        var yaml = """
+                listeners:
+                  - name: in
+                    address: 127.0.0.1:0
+                    tls: {certificates: [{cert_file: server.crt, key_file: server.key}]}
+                    target: {cluster: c, service: http}
+                clusters:
+                  - name: c
+                    type: pool
+                    directors: [{name: d, address: 127.0.0.1, services: {http: %d}}]
+                    health: {check: tcp, service: http}
+                """.formatted(ports.findFree());
+        var environment = Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load:file=" + log);
+
+        try (var gateway = GatewayProcess.startNamed("it", folder, ports, "{ready_delay: 0s}", yaml, environment)) {
+            gateway.awaitReady();
+
+            // Java loads all classes of an AOT cache, used or not.
+            assertThat(Files.readAllLines(log))
+                    .isNotEmpty()
+                    .filteredOn(line -> !line.contains("source: shared objects file"))
+                    .filteredOn(Pattern.compile(" (com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql))")
+                            .asPredicate())
+                    .isEmpty();
+        }
+    }
+}
