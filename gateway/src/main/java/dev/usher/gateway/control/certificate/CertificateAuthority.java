@@ -2,7 +2,6 @@ package dev.usher.gateway.control.certificate;
 
 import dev.usher.foundation.crypto.Sha256;
 import dev.usher.foundation.crypto.Signatures;
-import dev.usher.foundation.pem.UsesBouncyCastle;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision.Allowed;
@@ -44,7 +43,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 ///
 /// All of it is in the store, private keys encrypted; each change reads and writes in one transaction.
 /// *Thread-safe. Everything blocks.*
-public final class CertificateAuthority implements UsesBouncyCastle {
+public final class CertificateAuthority {
 
     /// How long the same public key may repeat its enrolment, as the answer may have been lost.
     static final long ENROLMENT_RETRY_MILLIS = 10 * 60_000L;
