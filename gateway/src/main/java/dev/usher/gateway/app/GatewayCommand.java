@@ -8,14 +8,15 @@ import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
+import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,19 +74,8 @@ final class GatewayCommand extends BaseCommand {
             out().flush();
             return 0;
         }
-        var folder = Files.createTempDirectory("usher-");
-        try {
-            return run(Files.writeString(folder.resolve("gateway.yaml"), yaml), () -> delete(folder));
-        } finally {
-            delete(folder);
-        }
-    }
-
-    private static void delete(Path folder) {
-        try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (IOException _) {
-            // It is gone already, or stays among the system's temporary files.
+        try (var folder = TemporaryFolder.create("usher-")) {
+            return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
         }
     }
 
@@ -97,6 +87,9 @@ final class GatewayCommand extends BaseCommand {
         LoggingSetup.install(configuration.log().format());
         MemoryBudget.ofThisProcess()
                 .checkEventLoops(file, configuration.gateway().eventLoops());
+        if (configuration.gateway().warmUp() && isWarmUpAllowed()) {
+            WarmUp.run(configuration, context().ticker(), afterStop);
+        }
         var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);
@@ -111,6 +104,16 @@ final class GatewayCommand extends BaseCommand {
             err().println(problem.getMessage());
             return BAD_CONFIGURATION;
         }
+    }
+
+    /// The variable is for gateways without a file, and for files that older versions read too.
+    private boolean isWarmUpAllowed() {
+        var value = context().environment().getOrDefault("USHER_WARM_UP", "");
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+            case "", "true", "on", "yes", "1" -> true;
+            case "false", "off", "no", "0" -> false;
+            default -> throw wrongUsage("USHER_WARM_UP: " + value + " (expected: true or false)");
+        };
     }
 
     /// Prints the first user's password, which is shown nowhere else and never logged.
