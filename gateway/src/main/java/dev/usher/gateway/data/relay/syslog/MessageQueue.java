@@ -162,6 +162,7 @@ final class MessageQueue {
 
     /// Forgets, without counting them, messages that the spool still has.
     void forgetUndelivered() {
+        releaseAll(doubted);
         releaseAll(unconfirmed);
         releaseAll(waiting);
     }
@@ -278,12 +279,12 @@ final class MessageQueue {
         confirmed.prependTo(waiting);
     }
 
-    /// Gives up all messages that are not confirmed, and returns how many they were.
+    /// Gives up all messages that are not confirmed beyond doubt, and returns how many they were.
     long discard() {
         long lost = 0;
         forgetConfirmed();
-        forgetDoubted();
         unconfirmed.prependTo(waiting);
+        doubted.prependTo(waiting);
         while (waiting.size > 0) {
             var batch = waiting.removeFirst();
             leaveToDirector(batch.written ? batch.messages : 0);

@@ -221,6 +221,26 @@ class SyslogConfirmationIT {
         }
     }
 
+    @Test
+    void aConfirmationThatIsStillInDoubtAtTheEndIsCounted() throws IOException {
+        time.setSpeed(0);
+        try (var gateway = gateway("");
+                var device = connect(gateway.port())) {
+            write(device, "a\nb\n");
+            device.shutdownOutput();
+            try (var late = first.accept()) {
+                assertThat(readToEnd(late)).isEqualTo("a\nb\n");
+                time.skip(Duration.ofSeconds(1));
+            }
+
+            try (var _ = first.accept()) {
+                gateway.dataPlane().cutAll().join();
+            }
+
+            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(2);
+        }
+    }
+
     private void resumeAfterFailure(TestGateway gateway) {
         await(
                 "the connection has failed",
