@@ -3,6 +3,7 @@ package dev.usher.gateway.data.spool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,15 @@ final class Segment {
     /// @param damagedMessages how many were skipped
     record Part(List<SpoolBatch> batches, Position end, int damagedMessages) {}
 
+    /// Waiting does not make such a file readable.
+    static final class NewerFormatException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NewerFormatException(Path file, int version) {
+            super(file + ": format " + version + " (expected: 1; a newer release wrote it)");
+        }
+    }
+
     Segment(SegmentName name, long marker, boolean adopted) {
         this.name = name;
         this.marker = marker;
@@ -56,7 +66,7 @@ final class Segment {
         var file = name.file();
         var header = SegmentFormat.readFileHeader(SpoolFiles.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
         if (header != null && header.version() != SegmentFormat.VERSION) {
-            throw new IOException(file + ": format " + header.version() + " (expected: 1; a newer release wrote it)");
+            throw new NewerFormatException(file, header.version());
         }
         // Before the size, as a gateway may be appending.
         var cursor = readCursor(name);

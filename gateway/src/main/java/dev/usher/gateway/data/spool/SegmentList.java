@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +17,18 @@ final class SegmentList {
     /// A part of a file that the disk has failed to read so often counts as damaged.
     private static final int READ_ATTEMPTS_MAX = 50;
 
+    /// For so many attempts, one a second, a segment that cannot be opened holds later ones back.
+    private static final int OPEN_ATTEMPTS_MAX = 300;
+
     final SegmentWriter writer;
 
-    /// The first segment that another process owns. Those after it wait, so that the order holds in a takeover.
+    /// The first segment that another process owns, or that cannot be opened yet. Those after it wait, for the order.
     @Nullable
-    Path firstForeign;
+    Path firstAwaited;
 
     private final NavigableMap<Path, Segment> segments = new TreeMap<>();
     private final SpoolDisk disk;
+    private final Map<SegmentName, Long> failedOpens = new HashMap<>();
     private int failedReads;
 
     SegmentList(SpoolDisk disk, String queue) {
@@ -34,11 +40,12 @@ final class SegmentList {
         return segments.values();
     }
 
+    /// To be called for the last segment first.
     void adopt(SegmentName name) throws IOException {
         if (segments.containsKey(name.file())) {
             return;
         }
-        var segment = Segment.open(name);
+        var segment = open(name);
         if (segment.isConfirmed()) {
             segment.delete();
             return;
@@ -49,12 +56,25 @@ final class SegmentList {
         writer.endSegment();
     }
 
+    private Segment open(SegmentName name) throws IOException {
+        try {
+            return Segment.open(name);
+        } catch (IOException failure) {
+            // The order is not worth new messages, which a full spool would lose.
+            boolean givesUp = failure instanceof Segment.NewerFormatException || disk.usedBytes.get() >= disk.sizeBytes;
+            if (failedOpens.merge(name, givesUp ? OPEN_ATTEMPTS_MAX : 1L, Long::sum) < OPEN_ATTEMPTS_MAX) {
+                firstAwaited = name.file();
+            }
+            throw failure;
+        }
+    }
+
     /// Null if there is nothing to read now.
     ///
     /// @param consume false to get the same batches again with the next read, unless there are none
     @Nullable
     SpoolChunk read(boolean consume) throws IOException {
-        for (var segment : (firstForeign == null ? segments : segments.headMap(firstForeign)).values()) {
+        for (var segment : (firstAwaited == null ? segments : segments.headMap(firstAwaited)).values()) {
             if (segment.hasUnread()) {
                 var part = peek(segment);
                 if (consume || part.batches().isEmpty()) {

@@ -175,7 +175,7 @@ public final class Spool {
     }
 
     private void adopt(List<SegmentName> names) {
-        queues().forEach(queue -> queue.segments.firstForeign = null);
+        queues().forEach(queue -> queue.segments.firstAwaited = null);
         long bytes = 0;
         IOException failure = null;
         for (var name : names.reversed()) {
@@ -185,7 +185,7 @@ public final class Spool {
                     segments.adopt(name);
                     continue;
                 }
-                segments.firstForeign = disk.locks.isOfSuccessor(name) ? null : name.file();
+                segments.firstAwaited = disk.locks.isOfSuccessor(name) ? null : name.file();
             } catch (IOException unreadable) {
                 failure = unreadable;
             }

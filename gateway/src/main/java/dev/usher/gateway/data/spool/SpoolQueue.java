@@ -58,7 +58,7 @@ public final class SpoolQueue {
 
     /// @param delivered how many of the appended messages can no longer be overtaken
     /// @param adopted undelivered messages of earlier processes, whose sources are not known
-    /// @param blocked whether another process still has messages of this queue
+    /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
     private record Backlog(long delivered, long adopted, boolean blocked, long spanMillis) {}
 
     SpoolQueue(SpoolDisk disk, String name) {
@@ -204,7 +204,7 @@ public final class SpoolQueue {
             oldest = segment.unconfirmedMessages() == 0 ? oldest : Math.min(oldest, segment.oldestMillis);
             newest = Math.max(newest, segment.newestMillis);
         }
-        backlog = new Backlog(stored - own, adopted, segments.firstForeign != null, Math.max(0, newest - oldest));
+        backlog = new Backlog(stored - own, adopted, segments.firstAwaited != null, Math.max(0, newest - oldest));
         return oldest;
     }
 }

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -168,6 +170,27 @@ class SpoolStoreIT {
         assertThat(replay(spool)).isEqualTo("b");
         assertThat(spool.status(false).fault()).contains("format 2 (expected: 1");
         assertThat(file).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1000000, '', abc", "300, 1000000, bc, a", "1, 100, bc, a"})
+    void anUnreadableSegmentHoldsLaterOnesBackWhileTimeAndRoomLast(int checks, int size, String before, String after)
+            throws IOException {
+        var file = store("a\n").file();
+        store("b\n");
+        var aside = Files.move(file, dataDir.resolve("aside"));
+        Files.createSymbolicLink(file, file);
+        var spool = open();
+        append(spool, "c\n");
+        spool.resize(size);
+        IntStream.range(0, checks).forEach(_ -> spool.refresh());
+        assertThat(replay(spool)).isEqualTo(before);
+        assertThat(spool.status(false).fault()).contains(file.toString());
+
+        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+        spool.refresh();
+
+        assertThat(replay(spool)).isEqualTo(after);
     }
 
     @Test
