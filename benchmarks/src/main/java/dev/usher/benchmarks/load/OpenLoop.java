@@ -37,7 +37,13 @@ public final class OpenLoop implements AutoCloseable {
     /// Runs one window and returns its latencies when it has ended.
     public Latencies run(LoadTarget target, int connections, double rate, Duration duration)
             throws InterruptedException {
-        var start = ticker.nanos() + CONNECT_TIME.toNanos();
+        return run(target, connections, rate, duration, CONNECT_TIME);
+    }
+
+    /// @param connectTime from now to the first request
+    public Latencies run(LoadTarget target, int connections, double rate, Duration duration, Duration connectTime)
+            throws InterruptedException {
+        var start = ticker.nanos() + connectTime.toNanos();
         var window = new OpenLoopWindow(ticker, loop, Arrivals.during(start, rate, duration.toNanos()));
         var openConnections = new ArrayList<LoadConnection>();
         try {
@@ -48,7 +54,7 @@ public final class OpenLoop implements AutoCloseable {
             }
             loop.execute(() -> openConnections.forEach(window::add));
             loop.execute(window);
-            var limit = duration.plus(CONNECT_TIME).plus(GRACE);
+            var limit = duration.plus(connectTime).plus(GRACE);
             return window.done().get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException failure) {
             throw new IllegalStateException("window: " + failure.getMessage() + " (expected: to end in time)", failure);
