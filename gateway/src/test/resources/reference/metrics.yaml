@@ -76,6 +76,7 @@ metrics:
   usher_fallback_active: This gauge is 1 while the traffic for a service goes to its fallback, and otherwise 0.
   usher_fallback_switches_total: The number of times that the traffic for a service was switched to its fallback.
   usher_frames_discarded_bytes_total: The number of bytes of syslog over TCP that were read and are in no message, such as the ends of truncated messages and what follows a malformed length.
+  usher_frames_throttled_seconds_total: The time for which syslog connections were not read because their source exceeded its rate. Its `rate()` is the number of such connections.
   usher_frames_total: The number of syslog messages and datagrams, by what happened to them. `relayed` ones were written to a Director for the first time, `possibly_duplicated` ones were written again, `possibly_lost` ones were written to a Director that may not have read them, `dropped` ones were written to none, and `truncated` ones were relayed without their end.
   usher_grpc_calls_total: The number of gRPC calls that have ended, by their status, including those that the gateway refused.
   usher_listener_connections: The number of connections that are open at a listener.

@@ -23,6 +23,7 @@ import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
+import dev.usher.gateway.data.state.ThrottleOrder;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.time.Duration;
@@ -37,6 +38,7 @@ public final class ListenerContext {
     public final Ticker ticker;
     public final ListenerMeters meters;
     public final ConnectionLimiter limiter;
+    public final ThrottleOrder throttleOrder = new ThrottleOrder();
     public final LogThrottle lossWarnings;
     public final LogThrottle stallWarnings;
     public final LogThrottle rateNotices;

@@ -195,8 +195,11 @@ final class PrometheusMetricsCollector {
         var terms = gauge(
                 "usher_ledger_messages",
                 "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape.");
+        var throttled =
+                counter("usher_frames_throttled_seconds", "Time for which rates have held syslog connections back.");
         meters.messageCounters().forEach((name, counters) -> {
             var labels = Labels.of("listener", name.value());
+            throttled.add(counters.throttledMicros.sum() / 1e6, labels);
             var balance = counters.ledger.balance();
             terms.add(balance.received(), labels.add("term", "received"));
             terms.add(balance.confirmed(), labels.add("term", "confirmed"));
@@ -341,7 +344,7 @@ final class PrometheusMetricsCollector {
     private Metric counter(String name, String help) {
         var counter = CounterSnapshot.builder().name(name).help(help);
         metrics.add(counter);
-        return (value, labels) -> counter.dataPoint(new CounterDataPointSnapshot((double) value, labels, null, 0));
+        return (value, labels) -> counter.dataPoint(new CounterDataPointSnapshot(value.doubleValue(), labels, null, 0));
     }
 
     private Metric gauge(String name, String help) {
@@ -351,11 +354,11 @@ final class PrometheusMetricsCollector {
     private Metric newGauge(String name, String help) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
         metrics.add(gauge);
-        return (value, labels) -> gauge.dataPoint(new GaugeDataPointSnapshot((double) value, labels, null));
+        return (value, labels) -> gauge.dataPoint(new GaugeDataPointSnapshot(value.doubleValue(), labels, null));
     }
 
     /// One metric of the scrape. Counts stay below 2^53, so that a double holds them exactly.
     private interface Metric {
-        void add(long value, Labels labels);
+        void add(Number value, Labels labels);
     }
 }

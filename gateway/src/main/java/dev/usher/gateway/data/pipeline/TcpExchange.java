@@ -30,11 +30,15 @@ import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.state.MessageLedger.Place;
+import dev.usher.gateway.data.state.ThrottleOrder;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One authorised TCP connection: gives its [TcpRelay] what it needs of the gateway, authorises it again when the
@@ -44,6 +48,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     /// Only at a listener with a spool.
     static final AttributeKey<ConnectionOrder.Place> PLACE = AttributeKey.valueOf("usher.place");
+
+    /// Only at a listener with framing.
+    static final AttributeKey<Long> NUMBER = AttributeKey.valueOf("usher.number");
 
     final Client client;
     final TcpRelay relay;
@@ -303,6 +310,19 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
                     suppressed));
         }
         return pauseNanos;
+    }
+
+    @Override
+    public ThrottleOrder.Place throttlePlace(Runnable onFirst) {
+        // A reload may have added the framing since the accept.
+        long number = Objects.requireNonNullElseGet(
+                client.connection().channel().attr(NUMBER).get(), listener.throttleOrder::nextNumber);
+        return listener.throttleOrder.new Place(source(), number, () -> state.eventLoop.execute(onFirst));
+    }
+
+    @Override
+    public void onThrottled(long nanos) {
+        counters.throttledMicros.add(TimeUnit.NANOSECONDS.toMicros(nanos));
     }
 
     @Override

@@ -66,6 +66,9 @@ public final class TcpPipeline {
     /// Takes a connection from the accepting thread, as [HttpPipeline#serve] does.
     public void serve(ListenerContext listener, Channel channel, Executor eventLoop) {
         if (admission.admit(listener, channel)) {
+            if (listener.settings().tcp().syslog() != null) {
+                channel.attr(TcpExchange.NUMBER).set(listener.throttleOrder.nextNumber());
+            }
             if (listener.spool != null && !listener.sendsProxyHeaders(ConnectionAdmission.peer(channel))) {
                 takePlace(listener, channel, ConnectionAdmission.peer(channel));
             }

@@ -31,6 +31,9 @@ public final class MessageCounters {
     /// Bytes of syslog over TCP that were read and are in no message.
     public final LongAdder discardedBytes = new LongAdder();
 
+    /// For how long the rates of their sources have held connections back, all added up.
+    public final LongAdder throttledMicros = new LongAdder();
+
     public MessageCounters() {
         for (var outcome : Outcome.values()) {
             outcomes.put(outcome, new LongAdder());

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.state.ThrottleOrder;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.function.IntConsumer;
@@ -11,7 +12,8 @@ import java.util.function.ToIntFunction;
 ///
 /// Pausing the socket is not enough: one read may be minutes' worth, and Netty reads a socket to its end once the peer
 /// has closed. So the rest of a read is held here. After each slice a connection waits for the excess that its source
-/// has then, which makes the connections of one source take turns. *Confined to one event loop.*
+/// has then, which makes the connections of one source take turns, as far as [ThrottleOrder] lets them.
+/// *Confined to one event loop.*
 final class PacedInput {
     static final int MALFORMED = -1;
 
@@ -19,20 +21,31 @@ final class PacedInput {
     private static final int SHORT_MESSAGE_BYTES = 20;
     private static final int SLICE_BYTES_MIN = 16;
 
+    final ThrottleOrder.Place place;
+
     private final TcpRelayCallbacks callbacks;
+    private final Runnable onResumed;
     private final ToIntFunction<ByteBuf> reader;
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
 
     private DeviceRates rates = DeviceRates.NONE;
     private long resumeNanos;
+    private long lastTickNanos;
+    private boolean waiting;
+    private boolean justResumed;
     private boolean pausing;
+    private boolean hasRead;
     private boolean lifted;
     private boolean malformed;
 
     /// @param reader releases its argument, and returns how many messages that completed, or [#MALFORMED]
-    PacedInput(TcpRelayCallbacks callbacks, ToIntFunction<ByteBuf> reader) {
+    /// @param onResumed runs when `reader` may have got held data
+    PacedInput(TcpRelayCallbacks callbacks, ToIntFunction<ByteBuf> reader, Runnable onResumed) {
         this.callbacks = callbacks;
         this.reader = reader;
+        this.onResumed = onResumed;
+        this.place = callbacks.throttlePlace(this::resume);
+        this.lastTickNanos = callbacks.nowNanos();
     }
 
     /// Takes over `data`.
@@ -46,20 +59,48 @@ final class PacedInput {
         advance();
     }
 
+    /// @param socketPaused for any reason
+    void runPeriodicTasks(long nowNanos, boolean socketPaused, boolean deviceEnded) {
+        long nanos = Math.max(0, nowNanos - lastTickNanos);
+        lastTickNanos = nowNanos;
+        if (pausing) {
+            callbacks.onThrottled(nanos);
+        }
+        if (pausing || socketPaused || justResumed) {
+            place.onStillPaused(nanos, deviceEnded);
+        } else if (hasRead) {
+            place.onCaughtUp();
+        }
+        resume();
+        justResumed = false;
+    }
+
+    private void resume() {
+        if (pausing) {
+            justResumed = true;
+            advance();
+            onResumed.run();
+        }
+    }
+
     /// Passes on what is due. The rates give way where holding more would have messages or connections refused.
-    void advance() {
+    private void advance() {
         long nowNanos = callbacks.nowNanos();
-        if (!rates.equals(callbacks.rates())) {
+        if (waiting || !rates.equals(callbacks.rates())) {
             rates = callbacks.rates();
             resumeNanos = nowNanos + callbacks.chargeRead(0, 0, nowNanos);
         }
+        waiting = place.waits();
         boolean all = lifted || callbacks.isMemoryShort() || callbacks.isNearConnectionLimit();
-        while (!held.isEmpty() && !malformed && (all || nowNanos - resumeNanos >= 0)) {
+        while (!held.isEmpty() && !malformed && (all || !waiting && nowNanos - resumeNanos >= 0)) {
             var slice = take(all ? Integer.MAX_VALUE : sliceBytes());
             int bytes = slice.readableBytes();
             resumeNanos = nowNanos + callbacks.chargeRead(read(slice), bytes, nowNanos);
         }
-        pausing = !lifted && nowNanos - resumeNanos < 0;
+        pausing = !lifted && (waiting || nowNanos - resumeNanos < 0);
+        if (pausing) {
+            place.onHeldBack();
+        }
     }
 
     /// Lets the next [#advance] pass on everything, as the connection is about to end.
@@ -73,6 +114,7 @@ final class PacedInput {
         try {
             advance();
         } finally {
+            pausing = false;
             while (!held.isEmpty()) {
                 var rest = take(Integer.MAX_VALUE);
                 onDiscarded.accept(rest.readableBytes());
@@ -95,6 +137,7 @@ final class PacedInput {
     }
 
     private int read(ByteBuf data) {
+        hasRead = true;
         int messages = reader.applyAsInt(data);
         malformed = messages == MALFORMED;
         return Math.max(0, messages);

@@ -99,7 +99,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.idleTimeout = listener.timeouts().idle();
         this.accounting = accounting;
         this.spool = callbacks.spool();
-        this.paced = new PacedInput(callbacks, this::frame);
+        this.paced = new PacedInput(callbacks, this::frame, this::onFramed);
         this.framer = new SyslogFramer(
                 settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
         this.writer = new SyslogFrameWriter(origin, settings);
@@ -263,6 +263,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         stopReading(orderly);
         forwarders.all.forEach(SyslogForwarder::finish);
         forwarders.advance();
+        paced.place.leave();
     }
 
     private void stopReading(boolean orderly) {
@@ -353,10 +354,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             spool.place().onStillOpen(!device.isPaused() || paced.isPausing() && !deviceEnded);
         }
         updateForwarders();
-        if (input != Input.CLOSED && paced.isPausing()) {
-            paced.advance();
-            onFramed();
-        }
+        paced.runPeriodicTasks(nowNanos, device.isPaused(), deviceEnded);
         long blockedNanos = forwarders.runPeriodicTasks(nowNanos);
         if (!ended) {
             checkTimeouts(
@@ -484,6 +482,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         if (!ended) {
             ended = true;
             forwarders.abort();
+            paced.place.leave();
             if (spool != null) {
                 spool.place().leave();
             }

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.ThrottleOrder;
 import org.jspecify.annotations.Nullable;
 
 /// What a [TcpRelay] needs of the gateway. *Confined to one event loop.*
@@ -35,6 +36,12 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
 
     /// Counts against those rates, and returns for how many nanoseconds the connection must pause.
     long chargeRead(int messages, int bytes, long nowNanos);
+
+    /// @param onFirst runs on the connection's event loop
+    ThrottleOrder.Place throttlePlace(Runnable onFirst);
+
+    /// Counts time for which those rates have held the connection back.
+    void onThrottled(long nanos);
 
     /// Whether further connections of this source will soon be refused.
     boolean isNearConnectionLimit();
