@@ -61,6 +61,8 @@ services:
     healthcheck: {test: [CMD, /usr/lib/usher/bin/healthcheck], interval: 2s, timeout: 10s, start_period: 3m}
     stop_grace_period: 40s # ready_delay and drain_timeout
     ports:
+      - 127.0.0.1:5514:5514
+      - 127.0.0.1:5514:5514/udp
       - 127.0.0.1:8080:8080
       - 127.0.0.1:8443:8443
       - 127.0.0.1:8480:8480
@@ -83,9 +85,9 @@ services:
     depends_on:
       gateway: {condition: service_healthy}
 
-  director-1: {<<: *director, command: [director, director-1, "0.0.0.0:4318"]}
-  director-2: {<<: *director, command: [director, director-2, "0.0.0.0:4318"]}
-  director-3: {<<: *director, command: [director, director-3, "0.0.0.0:4318"]}
+  director-1: {<<: *director, command: [director, director-1, "0.0.0.0:4318", "-", "5514"]}
+  director-2: {<<: *director, command: [director, director-2, "0.0.0.0:4318", "-", "5514"]}
+  director-3: {<<: *director, command: [director, director-3, "0.0.0.0:4318", "-", "5514"]}
 
   # A sidecar shares the address of its Director.
   sidecar-1:

@@ -1,9 +1,11 @@
-# A Director of compose.otel.yaml: receives OTLP, and logs how much.
+# A Director of compose.otel.yaml: receives OTLP and syslog, and logs how much.
 receivers:
   otlp:
     protocols:
       grpc: {endpoint: "0.0.0.0:4317"}
       http: {endpoint: "0.0.0.0:4318"}
+  tcplog: {listen_address: "0.0.0.0:5514"}
+  udplog: {listen_address: "0.0.0.0:5514"}
 exporters:
   debug: {}
 extensions:
@@ -11,6 +13,6 @@ extensions:
 service:
   extensions: [health_check]
   pipelines:
-    logs: {receivers: [otlp], exporters: [debug]}
+    logs: {receivers: [otlp, tcplog, udplog], exporters: [debug]}
     metrics: {receivers: [otlp], exporters: [debug]}
     traces: {receivers: [otlp], exporters: [debug]}

@@ -39,3 +39,17 @@ listeners:
     routes:
       - {match: {header: {content-type: application/grpc}}, target: {cluster: main, service: grpc}}
       - {target: {cluster: main, service: http}}
+  # Syslog has no token; compose.yaml publishes its port on loopback only. The spools are in the volume `gateway`.
+  - name: syslog-tcp
+    protocol: tcp
+    address: 0.0.0.0:5514
+    framing: auto
+    token: not_required
+    spool: {size: 1GiB}
+    target: {cluster: main, service: syslog_tcp}
+  - name: syslog-udp
+    protocol: udp
+    address: 0.0.0.0:5514
+    token: not_required
+    spool: {size: 1GiB}
+    target: {cluster: main, service: syslog_udp}

@@ -36,17 +36,18 @@ listeners:
   #   address: 0.0.0.0:8443
   #   tls: {certificates: [{cert_file: gateway.crt, key_file: gateway.key}]}
   #   target: {cluster: main, service: http}
-  # For Devices. Each spool keeps their messages below data_dir while no Director takes them.
-  # - name: syslog-tcp
-  #   protocol: tcp
-  #   address: 0.0.0.0:5514
-  #   framing: auto
-  #   token: not_required
-  #   spool: {size: 1GiB}
-  #   target: {cluster: main, service: syslog_tcp}
-  # - name: syslog-udp
-  #   protocol: udp
-  #   address: 0.0.0.0:5514
-  #   token: not_required
-  #   spool: {size: 1GiB}
-  #   target: {cluster: main, service: syslog_udp}
+  # For Devices; delete these two if your Directors take no syslog. Each spool keeps messages below data_dir while no
+  # Director takes them. Syslog has no token, so give the cluster an allow-list before you change the address to 0.0.0.0.
+  - name: syslog-tcp
+    protocol: tcp
+    address: 127.0.0.1:5514
+    framing: auto
+    token: not_required
+    spool: {size: 1GiB}
+    target: {cluster: main, service: syslog_tcp}
+  - name: syslog-udp
+    protocol: udp
+    address: 127.0.0.1:5514
+    token: not_required
+    spool: {size: 1GiB}
+    target: {cluster: main, service: syslog_udp}

@@ -60,14 +60,14 @@ public final class SampleDirector implements AutoCloseable {
                 .await();
     }
 
-    /// `director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases].
+    /// `director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]`, with a folder of [SampleDirectorReleases], or `-`.
     public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length < 2 || args.length > 4) {
             System.err.println("usage: usher director NAME [ADDRESS:]PORT [FOLDER [SYSLOG_PORT]]");
             System.exit(2);
         }
         ExitWhenQuickstartEnds.exitWhenReleased();
-        var folder = args.length > 2 ? Path.of(args[2]) : null;
+        var folder = args.length > 2 && !args[2].equals("-") ? Path.of(args[2]) : null;
         if (folder != null
                 && Files.readString(folder.resolve("version")).strip().equals(SampleDirectorReleases.NEVER_HEALTHY)) {
             System.out.println(args[0] + ": this release hangs at its start on purpose, to show a rollback");
