@@ -381,6 +381,11 @@ public final class TestGateway implements AutoCloseable {
         eventLoops.next().execute(task);
     }
 
+    /// Waits until the one event loop has run its periodic tasks, which are due before this timer.
+    public void awaitPeriodicRun() {
+        eventLoops.next().schedule(() -> {}, 101, TimeUnit.MILLISECONDS).syncUninterruptibly();
+    }
+
     /// Waits until the exchanges in flight have been checked against the current snapshot.
     public void awaitReauthorised() {
         resultOf(dataPlane.tokenUsage().inFlightExchanges().thenApply(_ -> 0));

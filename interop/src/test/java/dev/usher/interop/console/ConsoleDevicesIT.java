@@ -36,7 +36,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
     void aSenderAppearsWithItsTrafficAndGetsAName() throws IOException {
         int port = FreePorts.reserveConsecutive(1);
         var listener = "{name: syslog, protocol: tcp, framing: lf, spool: {}, address: '127.0.0.1:" + port
-                + "', target: {cluster: west, service: syslog}}";
+                + "', target: {cluster: west, service: syslog, copy_to: {cluster: trial, service: logs}}}";
         try (var director = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress());
                 var gateway = new ConsoleGateway(listener)) {
             gateway.declare(CLUSTER.formatted(director.getLocalPort(), FreePorts.reserveConsecutive(2)));
@@ -61,6 +61,8 @@ class ConsoleDevicesIT extends BrowserTestCase {
 
             form.page().navigate("/gateways/edge-1");
             form.assertShows("Time to empty");
+            assertThat(form.page().locator("tr:has-text('trial/logs')").last().locator(".number"))
+                    .hasText(new String[] {"2", "0", "0", "2", "0", "0"});
             assertThat(form.page().getByText("Messages received").locator("..")).containsText("2");
             form.page().close();
         }

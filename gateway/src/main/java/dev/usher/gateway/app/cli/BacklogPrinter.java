@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Formats ledgers and spools for people.
+/// Formats ledgers, copies and spools for people.
 final class BacklogPrinter {
 
     private static final List<String> SIZE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
@@ -34,9 +34,9 @@ final class BacklogPrinter {
 
     static String ledger(JsonObject ledger) {
         return ("%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled"
-                        + " + %s dropped (%s may have arrived)")
+                        + " + %s dropped + %s possibly lost")
                 .formatted(TextTable.values(
-                                ledger,
+                                ledger.copy().put("dropped", surelyDropped(ledger)),
                                 "received",
                                 "adopted",
                                 "confirmed",
@@ -45,6 +45,17 @@ final class BacklogPrinter {
                                 "dropped",
                                 "possibly_lost")
                         .toArray());
+    }
+
+    static long surelyDropped(JsonObject ledger) {
+        return ledger.getLong("dropped") - ledger.getLong("possibly_lost");
+    }
+
+    static String copies(JsonObject copies) {
+        var values = TextTable.values(
+                copies, "cluster", "service", "offered", "copied", "refused", "possibly_lost", "waiting", "dropped");
+        return "%s/%s: %s offered = %s copied (%s refused, %s possibly lost) + %s waiting + %s dropped"
+                .formatted(values.toArray());
     }
 
     static String spool(JsonObject spool) {

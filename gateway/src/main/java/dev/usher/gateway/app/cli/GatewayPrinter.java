@@ -97,11 +97,12 @@ final class GatewayPrinter {
                 .put("CONFIRMED", ledger.getValue("confirmed"))
                 .put("WAITING", ledger.getValue("waiting"))
                 .put("SPOOLED", ledger.getValue("spooled"))
-                .put("DROPPED", ledger.getValue("dropped"))
+                .put("DROPPED", ledger.isEmpty() ? null : BacklogPrinter.surelyDropped(ledger))
+                .put("POSSIBLY LOST", ledger.getValue("possibly_lost"))
                 .put("REFUSALS", frequent + (refusals.size() > CAUSES_IN_ROW_MAX ? ", ..." : ""));
     }
 
-    /// The ledger, spools, routes, certificates and refusals of each listener.
+    /// The ledger, spools, copies, routes, certificates and refusals of each listener.
     static String details(ResourceKind kind, List<JsonObject> items) {
         return (kind == ResourceKind.GATEWAY ? listeners(items) : items)
                 .stream().map(GatewayPrinter::details).collect(Collectors.joining());
@@ -116,6 +117,8 @@ final class GatewayPrinter {
         }
         AdminApiClient.objects(listener, "spools")
                 .forEach(spool -> lines.add("  Spool        " + BacklogPrinter.spool(spool)));
+        AdminApiClient.objects(listener, "copies")
+                .forEach(copies -> lines.add("  Copies       " + BacklogPrinter.copies(copies)));
         for (var route : AdminApiClient.objects(listener, "routes")) {
             var match = route.getJsonArray("match");
             lines.add("  Route        %s -> %s%s%s%s"

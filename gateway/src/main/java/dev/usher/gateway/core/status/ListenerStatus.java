@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param messages syslog messages or datagrams that it received, as in its ledger; null if it does not tell messages
 /// apart
 /// @param ledger null if `messages` is
+/// @param copies for each `copy_to` that has had traffic
 /// @param refusals by the code of their cause, the most frequent first
 public record ListenerStatus(
         ListenerName name,
@@ -30,6 +31,7 @@ public record ListenerStatus(
         @Nullable Long requests,
         @Nullable Long messages,
         @Nullable LedgerBalance ledger,
+        List<Copies> copies,
         Map<String, Long> refusals) {
 
     /// @param match its conditions for people, as in `path_prefix: /v1/`; empty if it matches everything
@@ -40,6 +42,17 @@ public record ListenerStatus(
             @Nullable Target fallback,
             @Nullable Target copyTo,
             boolean tokenWaived) {}
+
+    /// `offered = copied + waiting + dropped`; `refused` and `possiblyLost` are parts of `copied`.
+    public record Copies(
+            ClusterName cluster,
+            ServiceName service,
+            long offered,
+            long copied,
+            long waiting,
+            long dropped,
+            long refused,
+            long possiblyLost) {}
 
     /// @param clusterExists at this gateway
     public record Target(ClusterName cluster, ServiceName service, boolean clusterExists) {}

@@ -3,10 +3,13 @@ package dev.usher.gateway.data.observability;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.ListenerStatus;
 import dev.usher.gateway.data.state.CopyCounters;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -44,6 +47,13 @@ public final class ListenerMeters {
     /// The same instance each time.
     public CopyCounters copiesTo(ServiceTarget target) {
         return copies.computeIfAbsent(target, _ -> new CopyCounters());
+    }
+
+    public List<ListenerStatus.Copies> copyStatuses() {
+        return copies.keySet().stream()
+                .sorted(Comparator.comparing(ServiceTarget::toString))
+                .map(target -> copiesTo(target).status(target))
+                .toList();
     }
 
     /// The counters that only a UDP listener has; the same instance each time.

@@ -11,6 +11,7 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.state.CopyCounters;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,13 @@ abstract class CopyQueue implements RelayGroup {
                         original.routed().toCopy(cluster, target.to().service()), original.token());
     }
 
+    /// Whether a copy could be sent now.
+    final boolean hasDirector(AuthenticatedExchange original) {
+        var copy = route(original);
+        var service = copy == null ? null : state.clusters.service(copy.routed());
+        return service != null && service.rotation().inRotation() != 0;
+    }
+
     private @Nullable Cluster cluster() {
         var cluster = state.clusters.appliedSnapshot().cluster(target.to().cluster());
         return ended || cluster == null || !cluster.enabled() ? null : cluster;
@@ -93,11 +101,24 @@ abstract class CopyQueue implements RelayGroup {
     final void flushLater() {
         if (!flushScheduled) {
             flushScheduled = true;
+            state.eventLoop.execute(this::flushNow);
+        }
+    }
+
+    /// Flushes when the event loop has run its tasks, which write HTTP/2, and has read its sockets once more.
+    final void flushInNextRound() {
+        if (!flushScheduled) {
+            flushScheduled = true;
+            // Netty looks for scheduled tasks only before it runs the plain ones.
             state.eventLoop.execute(() -> {
-                flushScheduled = false;
-                guard(this::flush);
+                var _ = state.eventLoop.schedule(this::flushNow, 0, TimeUnit.NANOSECONDS);
             });
         }
+    }
+
+    private void flushNow() {
+        flushScheduled = false;
+        guard(this::flush);
     }
 
     /// An error of a copy must not end its original.

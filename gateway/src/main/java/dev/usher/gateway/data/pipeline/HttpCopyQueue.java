@@ -15,16 +15,16 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Collects whole requests, and sends each when its original has ended, or at the next periodic run. So a copy does
-/// not compete with a quick original. *Confined to one event loop.*
+/// Collects whole requests, and sends each when its original has ended. It sends one in each round of the event loop,
+/// so copies get the time that the originals leave. *Confined to one event loop.*
 final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
     private static final int BODY_BYTES_MAX = 1 << 20;
@@ -33,13 +33,13 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
     /// About what the objects of a copy take.
     private static final int OVERHEAD_BYTES = 2048;
 
-    /// How many copies are sent before the event loop turns to other work.
-    private static final int FLUSH_COPIES = 4;
+    /// A copy waits no longer for its original, whose response may be a stream.
+    private static final long ORIGINAL_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
     /// The one that times out next comes first.
     private final SequencedSet<Copy> all = new LinkedHashSet<>();
 
-    private final Set<Copy> awaitingOriginal = new LinkedHashSet<>();
+    private final SequencedSet<Copy> awaitingOriginal = new LinkedHashSet<>();
     private final SequencedSet<Copy> ready = new LinkedHashSet<>();
     private final Set<Copy> sent = new LinkedHashSet<>();
 
@@ -53,7 +53,9 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
             return;
         }
         noteOffer();
-        if (head.contentLength > BODY_BYTES_MAX || !hasRoom(OVERHEAD_BYTES + head.length + head.contentLength)) {
+        if (head.contentLength > BODY_BYTES_MAX
+                || !hasRoom(OVERHEAD_BYTES + head.length + head.contentLength)
+                || !hasDirector(original.authenticated())) {
             counters.dropOffered();
             return;
         }
@@ -66,14 +68,20 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
     @Override
     void flush() {
-        for (int count = 0; !ready.isEmpty() && sent.size() < IN_FLIGHT_MAX; count++) {
-            if (count == FLUSH_COPIES) {
-                // Unlike a plain task, a scheduled one lets the event loop read its sockets first.
-                var _ = state.eventLoop.schedule(this::flushLater, 0, TimeUnit.NANOSECONDS);
-                return;
-            }
+        if (canSend()) {
             ready.removeFirst().send();
+            sendNextLater();
         }
+    }
+
+    private void sendNextLater() {
+        if (canSend()) {
+            flushInNextRound();
+        }
+    }
+
+    private boolean canSend() {
+        return !ready.isEmpty() && sent.size() < IN_FLIGHT_MAX;
     }
 
     @Override
@@ -82,9 +90,11 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         while (!all.isEmpty() && nowNanos - all.getFirst().sinceNanos >= timeoutNanos) {
             all.getFirst().drop(RejectionCause.DIRECTOR_TIMEOUT);
         }
-        ready.addAll(awaitingOriginal);
-        awaitingOriginal.clear();
-        flush();
+        while (!awaitingOriginal.isEmpty()
+                && nowNanos - awaitingOriginal.getFirst().completeNanos >= ORIGINAL_NANOS_MAX) {
+            ready.add(awaitingOriginal.removeFirst());
+        }
+        sendNextLater();
     }
 
     @Override
@@ -129,6 +139,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
         private ByteBuf body = Unpooled.EMPTY_BUFFER;
         private @Nullable HttpExchange exchange;
+        private long completeNanos;
         private long takenBytes;
         private boolean collecting = true;
 
@@ -165,6 +176,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         public void onComplete() {
             if (collecting) {
                 collecting = false;
+                completeNanos = state.http.loop.lastNanos();
                 awaitingOriginal.add(this);
             }
         }
@@ -175,7 +187,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
                 end(Outcome.DROPPED);
             } else if (awaitingOriginal.remove(this)) {
                 ready.add(this);
-                flushLater();
+                sendNextLater();
             }
         }
 
@@ -220,7 +232,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
             counters.messages.of(outcome).increment();
             if (sent.remove(this)) {
                 openFiles.release(1);
-                flushLater();
+                sendNextLater();
             }
         }
 

@@ -24,6 +24,7 @@ final class SyslogCopyQueue extends CopyQueue {
     private final Set<SyslogCopy> unflushed = new LinkedHashSet<>();
     private final UnreadLedger unread = new UnreadLedger(UnreadLedger::isDead, (_, _) -> {});
     private long schedules;
+    private long uncountedDrops;
 
     SyslogCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) {
         super(key, openFiles);
@@ -31,6 +32,8 @@ final class SyslogCopyQueue extends CopyQueue {
 
     @Override
     void flush() {
+        counters.dropOffered(uncountedDrops);
+        uncountedDrops = 0;
         unflushed.forEach(SyslogCopy::flush);
         unflushed.clear();
     }
@@ -83,17 +86,17 @@ final class SyslogCopyQueue extends CopyQueue {
         @Override
         public void offer(ByteBuf in, int start, int length, boolean cameCounted) {
             noteOffer();
+            flushLater();
             try {
                 if (hasRoom(length) && (copy != null || tryOpen())) {
                     unflushed.add(opened());
-                    flushLater();
                     opened().add(in, start, length, cameCounted);
                     return;
                 }
             } catch (RuntimeException | OutOfMemoryError error) {
                 onInternalError(error);
             }
-            counters.dropOffered();
+            uncountedDrops++;
         }
 
         private boolean tryOpen() {

@@ -53,6 +53,7 @@ final class ListenerStatusReader {
                 listener.isHttp() ? meters.requests() : null,
                 ledger == null ? null : ledger.received(),
                 ledger,
+                meters.copyStatuses(),
                 meters.rejectionsByCode());
     }
 

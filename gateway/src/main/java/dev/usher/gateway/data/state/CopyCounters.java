@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.state;
 
+import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.status.ListenerStatus;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -17,8 +19,31 @@ public final class CopyCounters {
 
     /// Counts one that is dropped as it is offered.
     public void dropOffered() {
-        messages.of(MessageCounters.Outcome.RECEIVED).increment();
-        messages.of(MessageCounters.Outcome.DROPPED).increment();
+        dropOffered(1);
+    }
+
+    public void dropOffered(long count) {
+        messages.of(MessageCounters.Outcome.RECEIVED).add(count);
+        messages.of(MessageCounters.Outcome.DROPPED).add(count);
+    }
+
+    public ListenerStatus.Copies status(ServiceTarget target) {
+        // The later outcomes are read first, so that they do not exceed the offers.
+        long refusals = refused.sum();
+        long possiblyLost = messages.of(MessageCounters.Outcome.POSSIBLY_LOST).sum();
+        long copied = messages.of(MessageCounters.Outcome.RELAYED).sum();
+        long dropped = messages.of(MessageCounters.Outcome.DROPPED).sum();
+        long offered = Math.max(
+                copied + dropped, messages.of(MessageCounters.Outcome.RECEIVED).sum());
+        return new ListenerStatus.Copies(
+                target.cluster(),
+                target.service(),
+                offered,
+                copied,
+                offered - copied - dropped,
+                dropped,
+                refusals,
+                possiblyLost);
     }
 
     public Map<String, LongAdder> byOutcome() {

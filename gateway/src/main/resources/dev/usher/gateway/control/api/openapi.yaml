@@ -2378,6 +2378,21 @@ components:
             dropped: {type: integer, description: Given up}
             adopted: {type: integer, description: The part of received that an earlier process had left in the spool}
             possibly_lost: {type: integer, description: The part of dropped that a Director may have read}
+        copies:
+          description: For each copy_to that has had traffic, offered = copied + waiting + dropped
+          type: array
+          items:
+            type: object
+            required: [cluster, service, offered, copied, waiting, dropped, refused, possibly_lost]
+            properties:
+              cluster: {type: string}
+              service: {type: string}
+              offered: {type: integer, description: "Messages, datagrams or requests"}
+              copied: {type: integer}
+              waiting: {type: integer}
+              dropped: {type: integer}
+              refused: {type: integer, description: The part of copied that was answered with an error}
+              possibly_lost: {type: integer, description: The part of copied that a Director may not have read}
         refusals: {type: object, additionalProperties: {type: integer}, description: "What was refused or cut, by cause; the most frequent first"}
     GatewayRouteTarget:
       type: [object, "null"]

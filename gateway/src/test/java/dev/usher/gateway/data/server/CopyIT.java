@@ -19,6 +19,7 @@ import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.FlowDatagrams;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
@@ -28,6 +29,8 @@ import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -92,6 +95,58 @@ class CopyIT {
                     .contains("POST /in?db=1&z=2 ", "X-Kept: yes", "X-Trial-value", "body=hi")
                     .doesNotContain(TOKEN, "hidden", "X-Main");
             assertThat(gateway.logEntries()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aGrpcCallIsCopiedAfterItsAnswerAndARefusalOfTheCopyIsOnlyCounted() throws IOException {
+        time.setSpeed(0);
+        var grpc = "content-type: application/grpc";
+        var options = options("", "").token("agent", TOKEN, Long.MAX_VALUE);
+        try (var a = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var b = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var gateway = start(options, a.getLocalPort(), b.getLocalPort());
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/a.Logs/Export", false, grpc, "te: trailers", "authorization: Bearer " + TOKEN)
+                    .data(1, "\0\0\0\0\2h", false)
+                    .data(1, "i", true);
+            try (var main = RawHttp2Connection.accept(a)) {
+                main.response(1);
+                gateway.awaitPeriodicRun();
+                assertThat(gateway.directorState("b").inFlight())
+                        .as("after a periodic run")
+                        .isZero();
+                main.respond(1, 200, false, grpc).headers(1, true, "grpc-status: 0");
+                assertThat(client.response(1).trailers()).containsEntry("grpc-status", "0");
+            }
+
+            try (var trial = RawHttp2Connection.accept(b)) {
+                var copy = trial.response(1);
+                trial.respond(1, 200, false, grpc).headers(1, true, "grpc-status: 3");
+
+                await(gateway, "copied", 1);
+                assertThat(count(gateway, "refused")).isOne();
+                assertThat(copy.body()).isEqualTo("\0\0\0\0\2hi");
+                assertThat(copy.headers().toString())
+                        .contains(":path=/a.Logs/Export", "te=trailers", "application/grpc", "X-Trial-value")
+                        .doesNotContain(TOKEN);
+            }
+        }
+    }
+
+    @Test
+    void nothingOfARequestIsKeptForATargetWithoutDirector() throws IOException {
+        try (var a = StubDirector.answering("a");
+                var gateway = start(options("", ""), a.port(), a.port());
+                var client = RawClient.connect(gateway.port())) {
+            gateway.setHealth("b", DirectorHealth.DOWN);
+
+            client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\n");
+
+            await(gateway, "offered", 1);
+            gateway.awaitReauthorised();
+            assertThat(count(gateway, "dropped")).isOne();
+            assertThat(client.send("x").reply().status()).isEqualTo(200);
         }
     }
 

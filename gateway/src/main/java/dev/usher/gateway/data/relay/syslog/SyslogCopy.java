@@ -22,6 +22,9 @@ public final class SyslogCopy {
     private boolean finishing;
     private long finishedNanos;
 
+    /// Counting takes a lock, so it waits until the originals are written.
+    private int uncounted;
+
     /// Takes the messages of a [SyslogRelay], without their framing.
     public interface Sink {
         void offer(ByteBuf in, int start, int length, boolean cameCounted);
@@ -53,10 +56,16 @@ public final class SyslogCopy {
         int followingBytes = (in.writerIndex() - start - length) / forwarders.receivers();
         writer.write(
                 new SyslogFrameWriter.Message(in, start, length), cameCounted, forwarders.nextQueue(), followingBytes);
-        accounting.count(MessageCounters.Outcome.RECEIVED, 1);
+        uncounted++;
+    }
+
+    private void countAdded() {
+        accounting.count(MessageCounters.Outcome.RECEIVED, uncounted);
+        uncounted = 0;
     }
 
     public void flush() {
+        countAdded();
         forwarders.clearReceivers();
         forwarders.all.forEach(SyslogForwarder::advance);
     }
@@ -70,6 +79,7 @@ public final class SyslogCopy {
 
     /// Returns false if it is to be closed, as all is delivered or has waited too long.
     public boolean check(long nowNanos) {
+        countAdded();
         clock.tick(nowNanos);
         forwarders.clearReceivers();
         if (!finishing) {
@@ -90,6 +100,7 @@ public final class SyslogCopy {
 
     /// Gives up and counts what is not confirmed.
     public void close() {
+        countAdded();
         forwarders.all.forEach(SyslogForwarder::abort);
     }
 

@@ -38,10 +38,10 @@ export const ledgerFacts = (ledger) => html`
     '= Confirmed': number(ledger.confirmed),
     '+ Waiting': number(ledger.waiting),
     '+ Spooled': number(ledger.spooled),
-    '+ Dropped': number(ledger.dropped),
+    '+ Dropped': number(ledger.dropped - ledger.possibly_lost),
+    ...(ledger.possibly_lost > 0 && { '+ Possibly lost': number(ledger.possibly_lost) }),
   })}
   ${ledger.adopted ? muted(`An earlier process had left ${count(ledger.adopted, 'message')} in the spool.`) : nothing}
-  ${ledger.possibly_lost ? muted(`A Director may have read ${number(ledger.possibly_lost)} of the dropped.`) : nothing}
 `;
 
 /**
@@ -54,7 +54,12 @@ export function spoolSection(spools, reportedAt) {
     id: spool.folder,
     age: spool.oldest_arrival ? Math.max(0, Date.parse(reportedAt) - Date.parse(spool.oldest_arrival)) : null,
   }));
-  return setting('Spools', 'Messages on disk that no Director has confirmed.', table('Backlogs', rows, COLUMNS));
+  // The gateway's condition names only the worst spool, and another problem may take its place.
+  const problems = spools
+    .filter(({ state }) => state === 'faulty' || state === 'orphaned')
+    .map((spool) => html`<p>${muted(spoolCondition([spool])?.reason)}</p>`);
+  const content = html`${table('Backlogs', rows, COLUMNS)} ${problems}`;
+  return setting('Spools', 'Messages on disk that no Director has confirmed.', content);
 }
 
 /**

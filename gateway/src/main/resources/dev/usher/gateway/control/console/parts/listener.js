@@ -9,6 +9,8 @@ import { ledgerFacts } from './backlog.js';
  * @typedef {{cluster: string, service: string, cluster_exists: boolean}} Target
  * @typedef {{match: string[], target: Target, fallback: ?Target, copy_to: ?Target, token_waived: boolean}} Route
  * @typedef {{file: string, names: string[], not_after: string, expiring: boolean, expired: boolean}} Certificate
+ * @typedef {'offered' | 'copied' | 'waiting' | 'dropped' | 'refused' | 'possibly_lost'} CopyCount
+ * @typedef {{cluster: string, service: string} & Record<CopyCount, number>} Copies
  * @typedef {object} Listener
  * @property {string} name
  * @property {string} protocol
@@ -19,6 +21,7 @@ import { ledgerFacts } from './backlog.js';
  * @property {number} connections
  * @property {?number} requests
  * @property {?import('./backlog.js').Ledger} ledger
+ * @property {Copies[]} [copies]
  * @property {Record<string, number>} refusals
  */
 
@@ -32,6 +35,17 @@ const ROUTE_COLUMNS = [
   ['Route', ({ id }) => id + 1],
   ['Matches', ({ match }) => match.join('; ') || muted('Everything'), 'grow'],
   ['Target', destination, 'grow'],
+];
+
+/** @type {Columns<Copies>} */
+const COPY_COLUMNS = [
+  ['Copies to', ({ cluster, service }) => `${cluster}/${service}`, 'wraps'],
+  ['Offered', (copies) => number(copies.offered), 'number labelled'],
+  ['Copied', (copies) => number(copies.copied), 'number labelled'],
+  ['Waiting', (copies) => number(copies.waiting), 'number labelled'],
+  ['Dropped', (copies) => number(copies.dropped), 'number labelled'],
+  ['Refused', (copies) => number(copies.refused), 'number labelled'],
+  ['Possibly lost', (copies) => number(copies.possibly_lost), 'number labelled'],
 ];
 
 /** @type {Columns<Certificate>} */
@@ -52,7 +66,7 @@ const REFUSAL_COLUMNS = [
  * @param {boolean} local whether it belongs to the gateway that answers, which explains only its own exchanges
  */
 export function listenerSection(listener, local) {
-  const { name, protocol, routes, certificates, requests, ledger } = listener;
+  const { name, protocol, routes, certificates, requests, ledger, copies } = listener;
   const refusals = Object.entries(listener.refusals).map(([cause, times]) => ({ name: cause, times }));
   const unlisted = listener.route_count - routes.length;
   const explainLinks = html`
@@ -71,6 +85,7 @@ export function listenerSection(listener, local) {
       ${ledger ? ledgerFacts(ledger) : nothing}
       ${table(`Routes of ${name}`, numbered(routes), ROUTE_COLUMNS)}
       ${unlisted ? muted(`The gateway's file has ${number(unlisted)} more.`) : nothing}
+      ${copies?.length ? table(`Copies of ${name}`, numbered(copies), COPY_COLUMNS) : nothing}
       ${certificates.length ? table(`Certificates of ${name}`, numbered(certificates), CERTIFICATE_COLUMNS) : nothing}
       ${refusals.length ? table(`Refusals of ${name}`, refusals, REFUSAL_COLUMNS, 'addresses') : nothing}
     `,
