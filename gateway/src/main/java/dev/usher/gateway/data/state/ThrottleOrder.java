@@ -56,7 +56,7 @@ public final class ThrottleOrder {
         private long overlapNanos;
         private boolean inLine;
 
-        /// Whether it has once been read without a pause. From then on it runs beside the earlier ones.
+        /// Whether it has once had no backlog. From then on it runs beside the earlier ones.
         private boolean caughtUp;
 
         /// @param wake runs on any thread when no earlier connection is left

@@ -21,6 +21,12 @@ final class PacedInput {
     private static final int SHORT_MESSAGE_BYTES = 20;
     private static final int SLICE_BYTES_MIN = 16;
 
+    /// A connection has caught up after so many periodic runs without a pause, or without data either. One run shows
+    /// nothing: the allowance grows while the event loop is late, and the socket may still be full.
+    private static final int UNPAUSED_RUNS_MIN = 10;
+
+    private static final int SILENT_RUNS_MIN = 2;
+
     final ThrottleOrder.Place place;
 
     private final TcpRelayCallbacks callbacks;
@@ -32,7 +38,8 @@ final class PacedInput {
     private long resumeNanos;
     private long lastTickNanos;
     private boolean waiting;
-    private boolean justResumed;
+    private int unpausedRuns;
+    private int silentRuns;
     private boolean pausing;
     private boolean hasRead;
     private boolean lifted;
@@ -66,18 +73,18 @@ final class PacedInput {
         if (pausing) {
             callbacks.onThrottled(nanos);
         }
-        if (pausing || socketPaused || justResumed) {
+        if (pausing || socketPaused) {
+            unpausedRuns = 0;
+            silentRuns = 0;
             place.onStillPaused(nanos, deviceEnded);
-        } else if (hasRead) {
+        } else if (hasRead && (++unpausedRuns >= UNPAUSED_RUNS_MIN || ++silentRuns >= SILENT_RUNS_MIN)) {
             place.onCaughtUp();
         }
         resume();
-        justResumed = false;
     }
 
     private void resume() {
         if (pausing) {
-            justResumed = true;
             advance();
             onResumed.run();
         }
@@ -138,6 +145,7 @@ final class PacedInput {
 
     private int read(ByteBuf data) {
         hasRead = true;
+        silentRuns = 0;
         int messages = reader.applyAsInt(data);
         malformed = messages == MALFORMED;
         return Math.max(0, messages);
