@@ -27,7 +27,8 @@ public final class CopyLatency {
     private static final List<String> KINDS = List.of("none", "control", "healthy", "dead", "hung", "slow");
     private static final int RATE = Integer.getInteger("copies.rate", 2000);
     private static final int CONNECTIONS = 4;
-    private static final Duration WINDOW = Duration.ofSeconds(120).dividedBy(RATE);
+    private static final int WINDOW_REQUESTS = 120;
+    private static final Duration WINDOW = Duration.ofSeconds(WINDOW_REQUESTS).dividedBy(RATE);
     private static final Duration CONNECT_TIME = Duration.ofMillis(5);
     private static final int WINDOWS_PER_ROUND = 22;
 
