@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 
@@ -114,7 +115,7 @@ public final class CopyLatency {
     }
 
     private Report report(List<List<Latencies>> rounds, Machine machine) {
-        var table = new Table("copy", "p50 µs", "p99 µs", "p50 of none", "p99 of none", "failed");
+        var table = new Table("copy", "p50 µs", "p99 µs", "p50 of none", "p99 of none", "quiet p99 of none", "failed");
         var data = new JsonObject();
         for (int i = 0; i < KINDS.size(); i++) {
             var p99 = column(rounds, i, Latencies::p99);
@@ -125,15 +126,22 @@ public final class CopyLatency {
                     Estimate.ofRatios(column(rounds, i, Latencies::p50), column(rounds, 0, Latencies::p50))
                             .text(2),
                     Estimate.ofRatios(p99, column(rounds, 0, Latencies::p99)).text(2),
+                    String.format(
+                            Locale.ROOT, "%.2f", firstDecile(p99) / firstDecile(column(rounds, 0, Latencies::p99))),
                     Long.toString((long) Arrays.stream(column(rounds, i, Latencies::failures))
                             .sum()));
             data.put(KINDS.get(i), Arrays.stream(p99).boxed().toList());
         }
         var method = """
                 %d requests of 1 KiB a second, in %d shuffled windows of %d ms for each row. Each figure is the median of the windows with its 95 %% interval.
+                The quiet p99 is the first decile of the windows, for a host that disturbs most of them.
                 `control` is a second listener without a copy. `healthy` answered %d copies, and `slow`, which works only in its own windows, %d.
                 """.formatted(RATE, rounds.size(), WINDOW.toMillis(), healthy.answered.get(), slow.answered.get());
         return new Report("copies", "What a copy adds to the latency", method, table.toString(), machine, data);
+    }
+
+    private static double firstDecile(double[] values) {
+        return Arrays.stream(values).sorted().toArray()[values.length / 10];
     }
 
     private static double[] column(List<List<Latencies>> rounds, int kind, ToDoubleFunction<Latencies> figure) {
