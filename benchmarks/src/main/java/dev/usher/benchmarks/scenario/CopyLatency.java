@@ -66,7 +66,8 @@ public final class CopyLatency {
                 check.await(usher);
                 hung.hold();
                 slow.hold();
-                // At ten times the rate, to compile the code and to fill the queues.
+                measure(load, RATE, 4);
+                // Then at ten times the rate, to compile the code and to fill the queues.
                 measure(load, 10 * RATE, 2 * WINDOWS_PER_ROUND);
                 measure(load, RATE, WINDOWS_PER_ROUND / 2);
                 healthy.answered.set(0);
