@@ -29,7 +29,8 @@ class JvmFlagsIT {
         "gateway, JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1 -XX:MaxRAM=256g, Serial, 28672"
     })
     void choosesCollectorAndHeap(String verb, String variable, String collector, long heapMib) throws IOException {
-        try (var process = new LauncherCopy(folder).start(variable + " -XX:+PrintFlagsFinal", verb, "--help")) {
+        try (var process = new LauncherCopy(folder)
+                .start(variable + " -XX:FreqInlineSize=77 -XX:+PrintFlagsFinal", verb, "--help")) {
             Eventually.holds(
                     "Java has printed its flags",
                     ReplaceableGateway.LIMIT,
@@ -37,6 +38,7 @@ class JvmFlagsIT {
 
             assertThat(process.output().replaceAll(" +", " "))
                     .contains(" Use" + collector + "GC = true", " MaxHeapSize = " + (heapMib << 20))
+                    .contains(" FreqInlineSize = 77")
                     .doesNotContain("[warning][gc");
         }
     }

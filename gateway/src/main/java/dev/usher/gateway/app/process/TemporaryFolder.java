@@ -2,6 +2,7 @@ package dev.usher.gateway.app.process;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
     public void close() {
         try (var files = Files.walk(path)) {
             files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (IOException _) {
+        } catch (IOException | UncheckedIOException _) {
             // It is gone already, or stays among the system's temporary files.
         }
     }

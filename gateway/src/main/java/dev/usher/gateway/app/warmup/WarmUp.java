@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 public final class WarmUp {
 
     private static final System.Logger LOG = System.getLogger(WarmUp.class.getName());
-    private static final int ROUNDS = Integer.getInteger("rounds", 100);
-    private static final Duration TRAFFIC_TIME = Duration.ofMillis(1500);
+    private static final int SHORT_ROUNDS = 20;
+    private static final int LONG_ROUNDS = 100;
+    private static final Duration TRAFFIC_TIME = Duration.ofMillis(1750);
 
     /// Only a machine that is overloaded or a disk that hangs needs more than a moment to close everything.
     private static final Duration CLOSE_TIME = Duration.ofSeconds(10);
@@ -32,7 +33,8 @@ public final class WarmUp {
                         .distinct()
                         .toList(),
                 accessLog == null ? null : accessLog.format(),
-                ROUNDS,
+                SHORT_ROUNDS,
+                LONG_ROUNDS,
                 TRAFFIC_TIME);
         var task = new FutureTask<>(() -> {
             try (var folder = TemporaryFolder.create("usher-warm-up-")) {
@@ -41,6 +43,7 @@ public final class WarmUp {
         });
         long startNanos = ticker.nanos();
         runQuietly(Thread.ofPlatform().daemon().name("warm-up").unstarted(task), onSignal);
+
         if (task.state() == FutureTask.State.SUCCESS) {
             LOG.log(
                     Level.INFO,

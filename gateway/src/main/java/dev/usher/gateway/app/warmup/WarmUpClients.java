@@ -32,13 +32,14 @@ final class WarmUpClients implements AutoCloseable {
 
     private static final String HTTP1 = "http/1.1";
     private static final String HTTP2 = "h2";
-    private static final int DATAGRAMS_PER_ROUND = 16;
+    private static final int SHORT_WRITES = 4;
+    private static final int LONG_WRITES = 32;
+    private static final int LONG_CONNECTIONS = 4;
+    private static final int DATAGRAMS_OF_ONE_SIZE = 4;
 
     private final NettyResources netty;
-    private final List<Script> http;
-    private final List<Script> syslog = List.of(
-            new Script(HTTP1, Collections.nCopies(3, WarmUpMessages.SYSLOG_LINES)),
-            new Script(HTTP1, Collections.nCopies(3, WarmUpMessages.SYSLOG_COUNTED)));
+    private final List<Script> shortHttp;
+    private final List<Script> longHttp;
     private final Map<String, SslContext> tlsContexts = new HashMap<>();
 
     /// What one connection sends.
@@ -48,22 +49,28 @@ final class WarmUpClients implements AutoCloseable {
 
     WarmUpClients(NettyResources netty, String token) {
         this.netty = netty;
-        this.http = List.of(
+        var batch = WarmUpMessages.http1Requests(token, 1024, 200, 1024, 8192, 1024, 200, 1024, 32_768);
+        var requests =
+                Collections.nCopies(8, batch).stream().flatMap(List::stream).toList();
+        this.longHttp = Collections.nCopies(LONG_CONNECTIONS, new Script(HTTP1, requests));
+        this.shortHttp = List.of(
                 new Script(HTTP1, WarmUpMessages.http1Requests(token, 1024, 8192, 200, 32_768, 1024, 70_000)),
                 new Script(HTTP2, WarmUpMessages.http2Requests(token, false, 1024, 40_000, 200)),
                 new Script(HTTP2, WarmUpMessages.http2Requests(token, true, 1024, 40_000, 200)));
     }
 
-    /// Sends a little of everything that `listener` relays, from new sockets.
-    CompletableFuture<Void> sendRound(WarmUpListener listener, int port) throws IOException {
+    /// Sends what `listener` relays, from new sockets.
+    CompletableFuture<Void> sendRound(WarmUpListener listener, int port, boolean isLong) throws IOException {
+        int writes = isLong ? LONG_WRITES : SHORT_WRITES;
         var address = new InetSocketAddress(WarmUpDirector.ADDRESS, port);
         if (listener.traffic() == WarmUpListener.Traffic.UDP) {
-            sendDatagrams(address);
+            sendDatagrams(address, writes);
             return CompletableFuture.runAsync(() -> {}, netty.eventLoops());
         }
         boolean isHttp = listener.traffic() == WarmUpListener.Traffic.HTTP;
         var connections = new ArrayList<CompletableFuture<Void>>();
-        for (var script : isHttp ? http : syslog) {
+        var http = isLong ? longHttp : shortHttp;
+        for (var script : isHttp ? http : syslog(writes)) {
             var client = new WarmUpClient(script.requests, isHttp);
             connect(address, listener.tls() ? tlsContext(script.alpn) : null, client);
             connections.add(client.done);
@@ -71,11 +78,17 @@ final class WarmUpClients implements AutoCloseable {
         return CompletableFuture.allOf(connections.toArray(CompletableFuture<?>[]::new));
     }
 
-    private static void sendDatagrams(InetSocketAddress address) throws IOException {
+    private static List<Script> syslog(int writes) {
+        return List.of(
+                new Script(HTTP1, Collections.nCopies(writes, WarmUpMessages.SYSLOG_LINES)),
+                new Script(HTTP1, Collections.nCopies(writes, WarmUpMessages.SYSLOG_COUNTED)));
+    }
+
+    private static void sendDatagrams(InetSocketAddress address, int sizes) throws IOException {
         try (var socket = new DatagramSocket(0, WarmUpDirector.ADDRESS)) {
-            for (int i = 0; i < DATAGRAMS_PER_ROUND; i++) {
-                socket.send(
-                        new DatagramPacket(WarmUpMessages.DATAGRAM, WarmUpMessages.DATAGRAM.length - i / 4, address));
+            for (int i = 0; i < sizes * DATAGRAMS_OF_ONE_SIZE; i++) {
+                socket.send(new DatagramPacket(
+                        WarmUpMessages.DATAGRAM, WarmUpMessages.DATAGRAM.length - i / DATAGRAMS_OF_ONE_SIZE, address));
             }
         }
     }

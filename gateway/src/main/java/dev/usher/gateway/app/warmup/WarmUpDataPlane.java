@@ -58,9 +58,10 @@ final class WarmUpDataPlane implements AutoCloseable {
     private static final String CLUSTER = """
     {name: %1$s, type: pool, directors: [
       {name: %1$s-1, address: 127.0.0.1, services: %2$s},
-      {name: %1$s-2, address: 127.0.0.1, services: %3$s}],
+      {name: %1$s-2, address: 127.0.0.1, services: %3$s},
+      {name: %1$s-3, address: 127.0.0.1, services: %4$s}],
      access: {restriction: {enabled: true, sources: [127.0.0.0/8]},
-      tokens: {enabled: true, list: [{name: agent, digest: '%4$s', expires: unlimited}]}}}""";
+      tokens: {enabled: true, list: [{name: agent, digest: '%5$s', expires: unlimited}]}}}""";
     private static final int CONNECTIONS_PER_DIRECTOR = 256;
 
     /// What the HTTP listeners require.
@@ -108,7 +109,7 @@ final class WarmUpDataPlane implements AutoCloseable {
 
     private String cluster(String name, String accepted) throws IOException, InterruptedException {
         var digest = TokenDigest.of(Sha256.create().digest(accepted.getBytes(US_ASCII)));
-        return CLUSTER.formatted(name, startDirector(), startDirector(), digest);
+        return CLUSTER.formatted(name, startDirector(), startDirector(), startDirector(), digest);
     }
 
     /// @return its `services`

@@ -40,7 +40,7 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
     String yaml() {
         var keys = switch (traffic) {
             case HTTP ->
-                "token: required, routes: [{match: {path_prefix: /grpc}, target: {cluster: %1$s, service: grpc}},"
+                " routes: [{match: {path_prefix: /grpc}, target: {cluster: %1$s, service: grpc}},"
                         + " {target: {cluster: %1$s, service: http}}]";
             case TCP -> "protocol: tcp, token: not_required, target: {cluster: %s, service: tcp}";
             case SYSLOG -> "protocol: tcp, framing: auto, token: not_required, target: {cluster: %s, service: tcp}";

@@ -19,10 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// Rounds of synthetic traffic through a [WarmUpDataPlane].
 ///
 /// @param accessLog null for none
+/// @param shortRounds send a little of everything, which gets most code out of the interpreter
+/// @param longRounds follow, and send much on each connection, which brings the hottest code to the optimising compiler
 /// @param timeLimit ends the traffic before its last round
 public record WarmUpTraffic(
-        List<WarmUpListener> listeners, LogSettings.@Nullable Format accessLog, int rounds, Duration timeLimit) {
+        List<WarmUpListener> listeners,
+        LogSettings.@Nullable Format accessLog,
+        int shortRounds,
+        int longRounds,
+        Duration timeLimit) {
 
+    private static final int OUTAGE_ROUNDS = 10;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final Duration LAST_ROUND_TIME = Duration.ofMillis(200);
 
@@ -47,14 +54,14 @@ public record WarmUpTraffic(
             for (var listener : configuration.listeners()) {
                 ports.add(temporary.listen(dataPlane, listener));
             }
-            long halfTimeNanos = nanosLeft.getAsLong() / 2;
-            for (int round = 0; round < rounds && nanosLeft.getAsLong() > 0; round++) {
-                temporary.setOutage(round < rounds / 2 && nanosLeft.getAsLong() > halfTimeNanos);
-                sendRound(clients, ports)
+            for (int round = 0; round < shortRounds + longRounds && nanosLeft.getAsLong() > 0; round++) {
+                temporary.setOutage(round / OUTAGE_ROUNDS % 2 == 0);
+                sendRound(clients, ports, round >= shortRounds)
                         .completeOnTimeout(
                                 null, nanosLeft.getAsLong() + LAST_ROUND_TIME.toNanos(), TimeUnit.NANOSECONDS)
                         .get();
             }
+            temporary.setOutage(false);
             while (nanosLeft.getAsLong() > 0
                     && dataPlane.listenerStatuses().stream().anyMatch(WarmUpTraffic::isBusy)) {
                 Thread.sleep(POLL_INTERVAL);
@@ -70,10 +77,11 @@ public record WarmUpTraffic(
                 : ledger.received() == 0 || ledger.waiting() + ledger.spooled() > 0;
     }
 
-    private CompletableFuture<Void> sendRound(WarmUpClients clients, List<Integer> ports) throws IOException {
+    private CompletableFuture<Void> sendRound(WarmUpClients clients, List<Integer> ports, boolean isLong)
+            throws IOException {
         var sent = new CompletableFuture<?>[ports.size()];
         for (int i = 0; i < sent.length; i++) {
-            sent[i] = clients.sendRound(listeners.get(i), ports.get(i));
+            sent[i] = clients.sendRound(listeners.get(i), ports.get(i), isLong);
         }
         return CompletableFuture.allOf(sent);
     }

@@ -40,7 +40,7 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
         var directory = QuickstartDirectory.open(folder);
         // First, since the quickstart would take the processors, and its sidecars would fill the cache meanwhile.
         for (var format : LogSettings.Format.values()) {
-            new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, TRAFFIC_TIME)
+            new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, /* longRounds= */ 1, TRAFFIC_TIME)
                     .run(Files.createTempDirectory(folder, "traffic"), Ticker.system());
         }
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
