@@ -3,7 +3,6 @@ package dev.usher.gateway.app.cli;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
-import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;

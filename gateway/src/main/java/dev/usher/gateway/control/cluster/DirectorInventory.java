@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.gateway.control.cluster.PoolStatuses.Discovery;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;

@@ -6,7 +6,6 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.TokenRow;
-import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import java.time.Duration;

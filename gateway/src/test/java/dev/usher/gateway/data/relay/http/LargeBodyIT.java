@@ -2,9 +2,15 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
+import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Bodies of known length, which gather in the kernel and are spliced between plain sockets.
 @Timeout(60)
@@ -26,12 +33,7 @@ class LargeBodyIT {
         var bodies = IntStream.of(300 * KIB, 5, 96 * KIB, 96 * KIB - 1, 3000 * KIB, 0, 9 * KIB, 256 * KIB, 256 * KIB)
                 .mapToObj(size -> text(random, size))
                 .toList();
-        var director = StubDirector.scripted("one", stub -> {
-            for (var request = stub.request(); request != null; request = stub.request()) {
-                stub.ok(Integer.toString(request.body().toString().hashCode()));
-            }
-        });
-        try (var gateway = TestGatewayOptions.with(director).start();
+        try (var gateway = TestGatewayOptions.with(hashingDirector()).start();
                 var pipelining = RawClient.connect(gateway.port());
                 var waiting = RawClient.connect(gateway.port())) {
             pipelining.send(
@@ -90,6 +92,44 @@ class LargeBodyIT {
             var body = text(new Random(1), 400 * KIB);
             assertThat(next.post("/", body).body()).isEqualTo(Integer.toString(body.hashCode()));
         }
+    }
+
+    @Test
+    void bodiesOverTlsKeepTheirBytesAndBorders(@TempDir Path directory) throws Exception {
+        var authority = new TestCertificates();
+        var issued = authority.issue(directory, "one", "localhost", "127.0.0.1");
+        var tls = new ListenerTlsSettings(
+                List.of(new CertificateFileSettings(issued.certificate(), issued.key())),
+                ListenerTlsSettings.MinVersion.TLS_1_2);
+        try (var certificates = ReloadableCertificates.open(tls, InstantSource.system());
+                var gateway = TestGatewayOptions.with(hashingDirector())
+                        .tls(certificates)
+                        .start();
+                var client = RawClient.connectTls(gateway.port(), authority.clientContext())) {
+            for (int size : List.of(600 * KIB, 5, 16 * KIB + 1, 256 * KIB)) {
+                var body = text(new Random(size), size);
+                assertThat(client.post("/", body).body()).isEqualTo(Integer.toString(body.hashCode()));
+            }
+        }
+    }
+
+    @Test
+    void aClientMayHalfCloseRightAfterItsBody() throws Exception {
+        var body = text(new Random(2), 700 * KIB);
+        try (var gateway = TestGatewayOptions.with(hashingDirector()).start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send(head(body.length()) + body).halfClose();
+
+            assertThat(client.reply().body()).isEqualTo(Integer.toString(body.hashCode()));
+        }
+    }
+
+    private static StubDirector hashingDirector() {
+        return StubDirector.scripted("one", stub -> {
+            for (var request = stub.request(); request != null; request = stub.request()) {
+                stub.ok(Integer.toString(request.body().toString().hashCode()));
+            }
+        });
     }
 
     private static String head(int length) {

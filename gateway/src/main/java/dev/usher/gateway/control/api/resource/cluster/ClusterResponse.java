@@ -5,7 +5,6 @@ import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
 import dev.usher.gateway.control.cluster.PoolStatuses;
-import dev.usher.gateway.control.cluster.PoolStatuses.Discovery;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;

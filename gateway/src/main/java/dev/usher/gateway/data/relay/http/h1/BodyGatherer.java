@@ -17,6 +17,7 @@ final class BodyGatherer {
     private final ReadThreshold threshold;
     private long bytesBeforeRequest;
     private boolean pipelining;
+    private boolean waitedBefore;
 
     BodyGatherer(HttpEventLoopState loop, ClientReads reads, Channel client) {
         this.loop = loop;
@@ -24,7 +25,9 @@ final class BodyGatherer {
         this.threshold = new ReadThreshold(client);
     }
 
-    /// Returns whether the next read waits for more of `body`.
+    /// Lets the next read wait for more of `body`.
+    ///
+    /// @return whether what was read may wait for it too: only once, or a slow upload would always hold a buffer
     boolean await(ProxiedMessageBody body) {
         // TLS may hold a part of the body in an incomplete record, so all that was read counts as body.
         long unread = body.receivedBytes() + body.remaining() - (reads.totalBytes() - bytesBeforeRequest);
@@ -36,7 +39,9 @@ final class BodyGatherer {
         int bytes = (int) Math.min(owed, loop.readBytesMax());
         threshold.set(bytes);
         reads.expect(bytes);
-        return threshold.isSet();
+        boolean first = !waitedBefore;
+        waitedBefore = true;
+        return first && threshold.isSet();
     }
 
     /// Returns whether a read was waiting.
@@ -50,5 +55,6 @@ final class BodyGatherer {
     void onRequestEnd(boolean nextHasBegun) {
         bytesBeforeRequest = reads.totalBytes();
         pipelining |= nextHasBegun;
+        waitedBefore = false;
     }
 }

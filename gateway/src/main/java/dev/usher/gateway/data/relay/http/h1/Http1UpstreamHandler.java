@@ -125,7 +125,8 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     @Override
     public void flush() {
         output().flush();
-        if (!isWritable() && exchange != null) {
+        // A connection whose output has ended is not writable either, and would never resume the client.
+        if (output().isBehind() && !isWritable() && exchange != null) {
             exchange.setClientReading(false);
         }
     }

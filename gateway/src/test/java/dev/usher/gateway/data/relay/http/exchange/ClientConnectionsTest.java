@@ -75,6 +75,17 @@ class ClientConnectionsTest {
         assertThat(relay.clients.liveExchanges()).isEmpty();
     }
 
+    @Test
+    void aRequestOnARestingConnectionCanBeCutAtOnce() {
+        var connection = connect("GET /");
+        relay.clients.cut(_ -> true, RejectionCause.NO_HEALTHY_DIRECTOR);
+        relay.clients.checkTimeouts(false, Integer.MAX_VALUE);
+
+        connection.writeInbound(Unpooled.copiedBuffer("GET / HTTP/1.1\r\nHost: a\r\n\r\n", US_ASCII));
+
+        assertThat(relay.clients.cut(_ -> true, RejectionCause.TOKEN_REVOKED)).isOne();
+    }
+
     /// Opens a connection and sends a request, which waits for a Director.
     ///
     /// @param request method and path; empty for none

@@ -115,6 +115,19 @@ class WebSocketHandOverTest {
         assertThat(relay.clients.liveExchanges()).singleElement().matches(RelayedExchange::isStream);
     }
 
+    /// Such a connection never becomes writable, so nothing would resume the client.
+    @Test
+    void aDirectorWhoseOutputHasEndedDoesNotPauseTheClient() {
+        agree();
+        var upstream = director.pipeline().get(Http1UpstreamHandler.class);
+        director.pipeline().remove(upstream);
+        director.close();
+
+        upstream.flush();
+
+        assertThat(client.config().isAutoRead()).isTrue();
+    }
+
     private void agree() {
         director.writeInbound(Unpooled.copiedBuffer("HTTP/1.1 101 Switching Protocols\r\n" + UPGRADE, US_ASCII));
     }

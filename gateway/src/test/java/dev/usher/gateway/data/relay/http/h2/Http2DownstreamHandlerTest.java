@@ -36,7 +36,13 @@ class Http2DownstreamHandlerTest {
     private final FakeTicker ticker = new FakeTicker();
     private final HttpRelay relay = TestRelays.create(ticker, 1024);
     private final List<HttpExchange> connecting = new ArrayList<>();
+    private boolean outdated;
     private final RejectingStages stages = new RejectingStages() {
+        @Override
+        public boolean isOutdated() {
+            return outdated;
+        }
+
         @Override
         public void connectUpstream(HttpExchange exchange) {
             if (exchange.requestHead().isWebSocketUpgrade()) {
@@ -149,6 +155,34 @@ class Http2DownstreamHandlerTest {
 
         stream.setReading(true);
         assertThat(connection.config().isAutoRead()).as("read once writable").isFalse();
+    }
+
+    @Test
+    void aRestingConnectionNoticesAChangedListenerWithinTenChecks() {
+        authorise();
+        passSeconds(1);
+
+        outdated = true;
+        for (int i = 0; i < 10; i++) {
+            relay.clients.checkTimeouts(false, Integer.MAX_VALUE);
+        }
+        connection.runPendingTasks();
+
+        assertThat(connection.outboundMessages()).as("GOAWAY").isNotEmpty();
+    }
+
+    @Test
+    void theHeaderTimeoutOfARestingConnectionStartsWithTheFrame() {
+        authorise();
+        passSeconds(1);
+        passSeconds(60);
+
+        connection.writeInbound(ping().slice(0, 4));
+        passSeconds(9);
+        assertThat(connection.isOpen()).isTrue();
+
+        passSeconds(1);
+        assertThat(connection.isOpen()).isFalse();
     }
 
     private void authorise() {

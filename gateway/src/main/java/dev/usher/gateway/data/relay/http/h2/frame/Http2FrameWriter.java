@@ -38,6 +38,9 @@ public final class Http2FrameWriter {
     private int lastStreamId;
     private boolean headersWritten;
 
+    /// Whether the socket has left something of the last flush, so that a half-empty buffer may wait for long.
+    private boolean behind;
+
     public Http2FrameWriter(Channel channel, Http2FlushQueue flushQueue) {
         this.channel = channel;
         this.flushQueue = flushQueue;
@@ -147,7 +150,7 @@ public final class Http2FrameWriter {
             return current;
         }
         passOn();
-        int size = count > PAYLOAD_MAX / 2 ? BULK_BUFFER : LARGE_BUFFER;
+        int size = count > PAYLOAD_MAX / 2 && !behind ? BULK_BUFFER : LARGE_BUFFER;
         var next = channel.alloc().directBuffer(Math.max(current == null ? SMALL_BUFFER : size, count));
         buffer = next;
         return next;
@@ -167,6 +170,7 @@ public final class Http2FrameWriter {
         flushPending = false;
         passOn();
         channel.flush();
+        behind = pendingBytes() > 0;
     }
 
     /// Bytes written and not sent yet.

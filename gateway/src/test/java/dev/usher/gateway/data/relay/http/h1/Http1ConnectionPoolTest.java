@@ -1,0 +1,119 @@
+package dev.usher.gateway.data.relay.http.h1;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.data.relay.http.TestRelays;
+import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// How long idle connections stay, with a Director that closes none by itself.
+class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback {
+
+    private static final int CONNECTIONS_MAX = 70;
+
+    private final FakeTicker ticker = new FakeTicker();
+    private final HttpEventLoopState loop = TestRelays.create(ticker, Integer.MAX_VALUE).loop;
+    private final EmbeddedChannel tasks = new EmbeddedChannel();
+    private final ChannelFactory<Channel> channels = () -> new EmbeddedChannel(false, false);
+    private final Http1ConnectionPool pool = new Http1ConnectionPool(
+            loop,
+            new UpstreamEndpoint(
+                    new Bootstrap().disableResolver().group(tasks.eventLoop()).channelFactory(channels),
+                    HostLookup.of("127.0.0.1"),
+                    1,
+                    null),
+            new UpstreamConnectionPool.Limits(CONNECTIONS_MAX, Duration.ofSeconds(4)));
+    private final List<Http1UpstreamHandler> taken = new ArrayList<>();
+
+    @Test
+    void oneExpiredConnectionIsWatchedAndNeverUsedAgain() {
+        var first = use(3);
+
+        pass(4);
+
+        assertThat(pool.connections()).isOne();
+        assertThat(use(1)).doesNotContainAnyElementsOf(first);
+        pool.closeIdle();
+        assertThat(pool.connections()).isZero();
+    }
+
+    @Test
+    void aLimitedNumberStaysForHalfOfTheTimeShown() {
+        use(1);
+        pass(70);
+        assertThat(pool.connections()).isZero();
+        use(CONNECTIONS_MAX);
+
+        pass(4);
+        assertThat(pool.connections()).isEqualTo(64);
+        pass(30);
+        assertThat(pool.connections()).isEqualTo(64);
+
+        pass(1);
+        assertThat(pool.connections()).isZero();
+    }
+
+    @Test
+    void aCloseByTheDirectorEndsTheLongerTime() {
+        use(1);
+        pass(70);
+
+        use(5).getFirst().close();
+        pass(4);
+
+        assertThat(pool.connections()).isOne();
+    }
+
+    @Test
+    void theWatchedConnectionMakesRoomInAFullPool() {
+        use(1);
+        pass(4);
+
+        assertThat(use(CONNECTIONS_MAX)).hasSize(CONNECTIONS_MAX);
+    }
+
+    private List<Channel> use(int count) {
+        taken.clear();
+        for (int i = 0; i < count; i++) {
+            pool.connect(Duration.ofSeconds(1), this);
+            tasks.runPendingTasks();
+        }
+        assertThat(taken).hasSize(count);
+        loop.readClock();
+        for (var connection : taken) {
+            connection.flush();
+            connection.release(true);
+        }
+        return taken.stream().map(Http1UpstreamHandler::channel).toList();
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            ticker.advance(Duration.ofSeconds(1));
+            pool.closeExpired();
+        }
+    }
+
+    @Override
+    public void onConnected(DirectorStream stream) {
+        taken.add((Http1UpstreamHandler) stream);
+    }
+
+    @Override
+    public void onConnectFailure(ConnectFailure failure) {
+        throw new AssertionError(failure);
+    }
+}
