@@ -15,9 +15,14 @@ public final class ReadThreshold {
     /// Before 4.18, Linux waits even if the bytes cannot fit into the socket's buffer.
     private static final boolean OLD_KERNEL = System.getProperty("os.version").matches("([23]|4\\.(\\d|1[0-7]))\\D.*");
 
+    /// Linux enlarges the receive window just enough for a threshold, so a distant sender would stop for a round trip
+    /// whenever that is reached. The window stays enlarged, so a threshold this many times higher is set first.
+    private static final int WINDOW_FACTOR = 4;
+
     private final Channel channel;
     private boolean usable;
     private int bytes = 1;
+    private int highestBytes = 1;
 
     public ReadThreshold(Channel channel) {
         this.channel = channel;
@@ -28,6 +33,10 @@ public final class ReadThreshold {
     public void set(int newBytes) {
         if (usable && newBytes != bytes && channel.isOpen()) {
             try {
+                if (newBytes > highestBytes) {
+                    channel.config().setOption(SO_RCVLOWAT, WINDOW_FACTOR * newBytes);
+                    highestBytes = newBytes;
+                }
                 channel.config().setOption(SO_RCVLOWAT, newBytes);
                 bytes = newBytes;
             } catch (ChannelException closedOrUnsupported) {
