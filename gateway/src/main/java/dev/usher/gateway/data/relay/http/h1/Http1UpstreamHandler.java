@@ -112,7 +112,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         } finally {
             writing = false;
         }
-        if (!output().isBehind() && !isWritable() && pendingBytes() > loop.readBytesMax() / 4 * 5) {
+        if (!output().isBehind() && !isWritable() && pendingBytes() > loop.readBytesMax() / 4 * 5L) {
             flush();
         }
     }
