@@ -12,6 +12,7 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,7 +79,8 @@ class LargeBodyIT {
                 ends.add(0L);
                 ends.add(stub.readToEnd());
             } else {
-                stub.ok(Integer.toString(stub.request().body().toString().hashCode()));
+                stub.ok(Integer.toString(
+                        Objects.requireNonNull(stub.request()).body().toString().hashCode()));
             }
         });
         try (var gateway = TestGatewayOptions.with(director).start();
