@@ -16,6 +16,9 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     /// So many idle connections may stay for as long as the Director has shown to be safe.
     private static final int KEPT_LONGER_MAX = 64;
 
+    /// With fewer idle connections there is little to save, and the probe might take a Director's only thread.
+    private static final int PROBED_FROM = 8;
+
     private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
     private final KeepAliveProbe keepAlive = new KeepAliveProbe();
 
@@ -96,7 +99,7 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
                 && (idle.size() > KEPT_LONGER_MAX || now - idle.getFirst().idleSinceNanos >= keepAlive.safeNanos())) {
             var expired = idle.removeFirst();
             // Servers have another timeout for a connection's first request.
-            if (expired.hadRequest()) {
+            if (expired.hadRequest() && idle.size() + 1 >= PROBED_FROM) {
                 keepAlive.retire(expired.channel(), expired.idleSinceNanos);
             } else {
                 expired.channel().close();

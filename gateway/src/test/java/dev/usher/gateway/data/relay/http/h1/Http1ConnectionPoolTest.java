@@ -39,8 +39,17 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
     private final List<Http1UpstreamHandler> taken = new ArrayList<>();
 
     @Test
+    void aDirectorThatMayServeFewConnectionsAtOnceIsNotOccupied() {
+        use(7);
+
+        pass(4);
+
+        assertThat(pool.connections()).isZero();
+    }
+
+    @Test
     void oneExpiredConnectionIsWatchedAndNeverUsedAgain() {
-        var first = use(3);
+        var first = use(8);
 
         pass(4);
 
@@ -52,7 +61,7 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
 
     @Test
     void aLimitedNumberStaysForHalfOfTheTimeShown() {
-        use(1);
+        use(8);
         pass(70);
         assertThat(pool.connections()).isZero();
         use(CONNECTIONS_MAX);
@@ -68,10 +77,10 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
 
     @Test
     void aCloseByTheDirectorEndsTheLongerTime() {
-        use(1);
+        use(8);
         pass(70);
 
-        use(5).getFirst().close();
+        use(9).getFirst().close();
         pass(4);
 
         assertThat(pool.connections()).isOne();
@@ -79,7 +88,7 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
 
     @Test
     void theWatchedConnectionMakesRoomInAFullPool() {
-        use(1);
+        use(8);
         pass(4);
 
         assertThat(use(CONNECTIONS_MAX)).hasSize(CONNECTIONS_MAX);
