@@ -56,7 +56,7 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
     private @Nullable ChannelReading input;
 
     private final Http2PeerSettings peerSettings = new Http2PeerSettings();
-    private long heldBytes;
+    final HeldRequestBytes held;
     final FrameBudget controlFrames;
     private boolean closing;
 
@@ -81,6 +81,7 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
             int streamWindow,
             int streamWindowMax) {
         this.loop = loop;
+        this.held = new HeldRequestBytes(loop);
         this.http2 = http2;
         this.flow = new Http2FlowControl(this, streamWindow, streamWindowMax);
         this.decoder = new Http2HeadersDecoder(http2, headerBytesMax);
@@ -281,7 +282,7 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
 
     /// Counts bytes that were received and wait for a slow receiver.
     void changeHeldBytes(int difference) {
-        heldBytes += difference;
+        held.add(difference);
         pauseOrResumeReading();
     }
 
@@ -289,7 +290,7 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
     /// sent without regard to its windows.
     void pauseOrResumeReading() {
         boolean peerReads = writer().pendingBytes() <= UNSENT_BYTES_MAX;
-        boolean receiversKeepUp = heldBytes <= loop.heldBytesMax || !pausesForSlowReceivers();
+        boolean receiversKeepUp = held.isWithinLimit() || !pausesForSlowReceivers();
         Objects.requireNonNull(input).set(peerReads && receiversKeepUp);
     }
 
@@ -308,8 +309,9 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
     @Override
     public void onSettingsEnd(boolean ack) throws Http2Exception {
         if (!ack) {
-            flow.applyWindowChange();
+            // First, as gRPC's servers reset a stream that uses a larger window before this.
             writer().writeSettingsAck();
+            flow.applyWindowChange();
         }
     }
 

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
 import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameWriter;
@@ -394,6 +395,11 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         }
         for (var stream : List.copyOf(streams.values())) {
             ((Http2ClientStream) stream).checkTimeout(now, memoryShort);
+        }
+        for (var stream : held.resolveStall(streams.values(), now)) {
+            if (((Http2ClientStream) stream).exchange() instanceof HttpExchange request && !request.responseStarted()) {
+                request.reject(RejectionCause.OVERLOADED, "too many bytes of this connection wait for slow Directors");
+            }
         }
         uncountRequests(Math.max(1, streams.size()));
         pauseOrResumeReading();

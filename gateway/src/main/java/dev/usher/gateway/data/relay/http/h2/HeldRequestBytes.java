@@ -1,0 +1,66 @@
+package dev.usher.gateway.data.relay.http.h2;
+
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/// Counts the bytes of one connection that wait for slow receivers. Above a limit a client's connection is not read.
+///
+/// That also stops its other streams, and a Director with few workers may wait for just those before it reads on. So
+/// the limit grows while another stream needs the connection, and in the end waiting requests are refused. *Confined to
+/// one event loop.*
+final class HeldRequestBytes {
+
+    private static final int FACTOR_MAX = 8;
+
+    /// So low a limit means that memory is short.
+    private static final int FIXED_UP_TO_BYTES = 256 << 10;
+
+    private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final HttpEventLoopState loop;
+    private long bytes;
+    private int factor = 1;
+    private long lastChangeNanos;
+
+    HeldRequestBytes(HttpEventLoopState loop) {
+        this.loop = loop;
+    }
+
+    void add(int difference) {
+        bytes += difference;
+        lastChangeNanos = loop.lastNanos();
+    }
+
+    boolean isWithinLimit() {
+        return bytes <= (long) loop.heldBytesMax * (loop.heldBytesMax > FIXED_UP_TO_BYTES ? factor : 1);
+    }
+
+    /// To be called with each check of timeouts.
+    ///
+    /// @return the streams to refuse: the newer half of those that wait, once nothing has moved for some time
+    List<Http2Stream> resolveStall(Collection<Http2Stream> streams, long nowNanos) {
+        if (bytes <= loop.heldBytesMax) {
+            factor = 1;
+        }
+        if (isWithinLimit() || streams.stream().noneMatch(HeldRequestBytes::needsReading)) {
+            return List.of();
+        }
+        factor = Math.min(2 * factor, FACTOR_MAX);
+        if (isWithinLimit() || nowNanos - lastChangeNanos < STALL_NANOS) {
+            return List.of();
+        }
+        var waiting = streams.stream()
+                .filter(stream -> stream.paused() && !stream.localEnded())
+                .sorted(Comparator.comparingInt(stream -> stream.id))
+                .toList();
+        return waiting.subList(waiting.size() / 2, waiting.size());
+    }
+
+    /// Whether it waits for the rest of its request, or for a window for its response.
+    private static boolean needsReading(Http2Stream stream) {
+        return (!stream.paused() && !stream.remoteEnded()) || !stream.isWritable();
+    }
+}
