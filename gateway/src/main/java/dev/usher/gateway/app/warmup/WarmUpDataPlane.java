@@ -50,18 +50,6 @@ import org.jspecify.annotations.Nullable;
 /// lead only to a [WarmUpDirector]. *Confined to one thread.*
 final class WarmUpDataPlane implements AutoCloseable {
 
-    private static final String CONFIGURATION = """
-    version: 1
-    listeners: [%s]
-    clusters: [%s, %s]
-    """;
-    private static final String CLUSTER = """
-    {name: %1$s, type: pool, directors: [
-      {name: %1$s-1, address: 127.0.0.1, services: %2$s},
-      {name: %1$s-2, address: 127.0.0.1, services: %3$s},
-      {name: %1$s-3, address: 127.0.0.1, services: %4$s}],
-     access: {restriction: {enabled: true, sources: [127.0.0.0/8]},
-      tokens: {enabled: true, list: [{name: agent, digest: '%5$s', expires: unlimited}]}}}""";
     private static final int CONNECTIONS_PER_DIRECTOR = 256;
 
     /// What the HTTP listeners require.
@@ -100,16 +88,26 @@ final class WarmUpDataPlane implements AutoCloseable {
         if (listeners.stream().anyMatch(WarmUpListener::tls)) {
             Files.writeString(folder.resolve("tls.pem"), WarmUpCertificate.pem());
         }
-        var yaml = CONFIGURATION.formatted(
-                listeners.stream().map(WarmUpListener::yaml).collect(Collectors.joining(", ")),
-                cluster("direct", token),
-                cluster("spooled", UUID.randomUUID().toString()));
+        var yaml = """
+    version: 1
+    listeners: [%s]
+    clusters: [%s, %s]
+    """.formatted(
+                        listeners.stream().map(WarmUpListener::yaml).collect(Collectors.joining(", ")),
+                        cluster("direct", token),
+                        cluster("spooled", UUID.randomUUID().toString()));
         return GatewayConfiguration.parse("warm-up", yaml, folder, _ -> null).value();
     }
 
     private String cluster(String name, String accepted) throws IOException, InterruptedException {
         var digest = TokenDigest.of(Sha256.create().digest(accepted.getBytes(US_ASCII)));
-        return CLUSTER.formatted(name, startDirector(), startDirector(), startDirector(), digest);
+        return """
+    {name: %1$s, type: pool, directors: [
+      {name: %1$s-1, address: 127.0.0.1, services: %2$s},
+      {name: %1$s-2, address: 127.0.0.1, services: %3$s},
+      {name: %1$s-3, address: 127.0.0.1, services: %4$s}],
+     access: {restriction: {enabled: true, sources: [127.0.0.0/8]},
+      tokens: {enabled: true, list: [{name: agent, digest: '%5$s', expires: unlimited}]}}}""".formatted(name, startDirector(), startDirector(), startDirector(), digest);
     }
 
     /// @return its `services`
