@@ -48,11 +48,12 @@ public final class CertificateCommand extends BaseCommand.Group {
         @Option(names = "--days", paramLabel = "DAYS", description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
         protected int days = DAYS_DEFAULT;
 
-        final CertificateGenerator generator() {
+        /// Picocli loads the types in a command's signatures, also for the help, which runs without Bouncy Castle.
+        final Validity validity() {
             if (days < 1 || days > DAYS_MAX) {
                 throw wrongUsage("--days: " + days + " (expected: 1.." + DAYS_MAX + ")");
             }
-            return new CertificateGenerator(
+            return new Validity(
                     Instant.ofEpochMilli(context().ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
         }
 
@@ -90,7 +91,7 @@ public final class CertificateCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() throws GeneralSecurityException, IOException {
-            return write(AUTHORITY, generator().authority("Usher private CA"));
+            return write(AUTHORITY, validity().generator().authority("Usher private CA"));
         }
     }
 
@@ -113,7 +114,7 @@ public final class CertificateCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() throws GeneralSecurityException, IOException {
-            return write(name, generator().server(name, hosts, readAuthority()));
+            return write(name, validity().generator().server(name, hosts, readAuthority()));
         }
 
         private KeyAndChain readAuthority() throws IOException {
@@ -152,7 +153,13 @@ public final class CertificateCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() throws GeneralSecurityException, IOException {
-            return write(name, generator().cluster(name));
+            return write(name, validity().generator().cluster(name));
+        }
+    }
+
+    private record Validity(Instant now, Duration duration, SecureRandom random) {
+        CertificateGenerator generator() {
+            return new CertificateGenerator(now, duration, random);
         }
     }
 

@@ -28,6 +28,13 @@ final class AccessLogFile implements AsynchronousAccessLog.Sink {
         currentOutput().write(bytes, offset, length);
     }
 
+    @Override
+    public void close() throws IOException {
+        if (out != null) {
+            out.close();
+        }
+    }
+
     private OutputStream currentOutput() throws IOException {
         var current = out;
         if (current != null && Objects.equals(fileKey, currentFileKey())) {

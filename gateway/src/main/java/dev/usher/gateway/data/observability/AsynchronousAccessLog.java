@@ -50,6 +50,8 @@ final class AsynchronousAccessLog implements AccessLog {
 
         /// Writes `length` bytes of `bytes` from `offset`.
         void write(byte[] bytes, int offset, int length) throws IOException;
+
+        default void close() throws IOException {}
     }
 
     /// Starts the log's thread.
@@ -102,9 +104,18 @@ final class AsynchronousAccessLog implements AccessLog {
             if (finalPass) {
                 addSuppressedCounts();
                 flush();
+                closeSink();
                 return;
             }
             waitForEntries(idlePolls, written < BUSY_BATCH ? SLOW_POLL_INTERVAL_NANOS : POLL_INTERVAL_NANOS);
+        }
+    }
+
+    private void closeSink() {
+        try {
+            sink.close();
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "the access log cannot be closed: {0}", e.toString());
         }
     }
 

@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("full")
 class IdleFootprintIT {
@@ -35,8 +37,11 @@ class IdleFootprintIT {
         assertThat(bytes).startsWith(1).endsWith(1);
     }
 
-    @Test
-    void librariesThatTheFileDoesNotNeedAreNotRead(@TempDir Path folder) throws IOException {
+    /// Java links all classes of an AOT cache, used or not, so only Bouncy Castle stays out with one.
+    @ParameterizedTest
+    @CsvSource({"off, com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql)", "auto, org.bouncycastle"})
+    void librariesThatTheFileDoesNotNeedAreNotRead(String cacheMode, String packages, @TempDir Path folder)
+            throws IOException {
         var ports = new LocalPorts();
         new TestCertificates().issue(folder, "server", "localhost");
         var log = folder.resolve("classes.log");
@@ -52,17 +57,14 @@ class IdleFootprintIT {
                     directors: [{name: d, address: 127.0.0.1, services: {http: %d}}]
                     health: {check: tcp, service: http}
                 """.formatted(ports.findFree());
-        var environment = Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load:file=" + log);
+        var environment = Map.of("JDK_JAVA_OPTIONS", "-XX:AOTMode=" + cacheMode + " -Xlog:class+load:file=" + log);
 
         try (var gateway = GatewayProcess.startNamed("it", folder, ports, "{ready_delay: 0s}", yaml, environment)) {
             gateway.awaitReady();
 
-            // Java loads all classes of an AOT cache, used or not.
             assertThat(Files.readAllLines(log))
                     .isNotEmpty()
-                    .filteredOn(line -> !line.contains("source: shared objects file"))
-                    .filteredOn(Pattern.compile(" (com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql))")
-                            .asPredicate())
+                    .filteredOn(Pattern.compile(" (" + packages + ")").asPredicate())
                     .isEmpty();
         }
     }
