@@ -57,6 +57,7 @@ final class SpoolDisk {
     private final LongConsumer onLost;
     private final Runnable afterTask;
     private @Nullable ByteBuffer buffer;
+    private boolean loggedFull;
     private volatile @Nullable String loggedFault;
 
     interface Task {
@@ -94,7 +95,19 @@ final class SpoolDisk {
         } catch (RuntimeException | OutOfMemoryError bug) {
             LOG.log(System.Logger.Level.ERROR, "spool " + folder + ": internal error", bug);
         }
+        warnIfFull();
         afterTask.run();
+    }
+
+    /// Once, and again after half of it has been free.
+    private void warnIfFull() {
+        long used = usedBytes.get();
+        if (!loggedFull && used > 0 && used >= sizeBytes) {
+            loggedFull = true;
+            LOG.log(System.Logger.Level.WARNING, "spool {0}: full, so TCP waits and datagrams are dropped", folder);
+        } else if (used < sizeBytes / 2) {
+            loggedFull = false;
+        }
     }
 
     boolean hasRoom(boolean closing) {

@@ -82,6 +82,22 @@ class SpoolRelayIT {
     }
 
     @Test
+    void aLineThatLooksLikeALengthSharesNoConnection() throws IOException {
+        try (var gateway = start(TCP, director.port())) {
+            spool(gateway, "127.0.0.2", "a\n");
+            spool(gateway, "127.0.0.2", "2026-12-27 b\n");
+            spool(gateway, "127.0.0.3", "other\n");
+            spool(gateway, "127.0.0.2", "c\n");
+            time.setSpeed(0);
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            assertThat(director.readNextConnection()).isEqualTo("a\nother\n");
+            assertThat(director.readNextConnection()).isEqualTo("2026-12-27 b\n");
+            assertThat(director.readNextConnection()).isEqualTo("c\n");
+        }
+    }
+
+    @Test
     void spooledMessagesKeepTheirOriginAndFollowANewFraming() throws IOException {
         try (var gateway = start(TCP + ", source_address: syslog_header", director.port())) {
             spool(gateway, "127.0.0.2", "21 <13>1 - h a - - - b\nc");

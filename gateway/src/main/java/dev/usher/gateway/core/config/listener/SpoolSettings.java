@@ -31,7 +31,7 @@ public record SpoolSettings(
                     "spool",
                     COMMON.with(Keys.integer("replay_rate", 1, 10_000_000)
                             .tagged(ListenerReload.AT_ONCE)
-                            .defaultNote("3.5 times the rate of arrival, and at least 5000")
+                            .defaultNote("3.5 times the rate of arrival, and at least 500")
                             .doc("How many datagrams a second each target gets from the spool. New datagrams queue"
                                     + " behind the spooled ones, so it must exceed the rate at which Devices send.")))
             .doc("Keeps datagrams on disk while no Director takes them. It is not for `session: request_reply`.");

@@ -68,6 +68,17 @@ final class SyslogFrameWriter {
         }
     }
 
+    /// Whether a line of `batch` begins with a digit. rsyslog takes that for a length, and swallows the next lines.
+    boolean mayLookCounted(SpoolBatch batch) {
+        if (countsOctets(batch.kind() == SpoolBatch.Kind.OCTET_COUNTED)) {
+            return false;
+        }
+        var found = new boolean[1];
+        batch.forEachMessage((start, length) ->
+                found[0] |= length > 0 && Character.isDigit(batch.payload().get(start) & 0xff));
+        return found[0];
+    }
+
     private boolean countsOctets(boolean cameCounted) {
         return switch (framing) {
             case AS_RECEIVED -> cameCounted;

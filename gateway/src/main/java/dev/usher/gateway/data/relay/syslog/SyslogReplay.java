@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// Replays a queue of syslog in rounds: it deals some megabytes out to [SyslogForwarder]s, and reads on when Directors
 /// have confirmed them all.
 ///
-/// Devices share one connection to each Director, unless the connection has to show their address. Then the
-/// connections of one source follow each other, as they did when it sent. *Confined to one event loop.*
+/// Devices share one connection to each Director, unless the connection has to show their address or a line
+/// could be misread. Then the connections of one source follow each other, as they did when it sent.
+/// *Confined to one event loop.*
 public final class SyslogReplay implements QueueReplay {
     private static final int CONNECTIONS_MAX = 64;
     private static final int ROUND_SENDERS_MAX = 4096;
@@ -50,8 +52,9 @@ public final class SyslogReplay implements QueueReplay {
     private final TimeoutClock clock;
     private final Map<SenderKey, Sender> senders = new HashMap<>();
 
-    /// The senders of this round that are not done. Those of one entry run one after the other.
-    private final Map<Object, SequencedSet<Sender>> round = new LinkedHashMap<>();
+    /// The senders of this round that are not done. Those of one entry run one after the other. Shared
+    /// connections come first, as they have the earlier messages of the other sources.
+    private final SequencedMap<Object, SequencedSet<Sender>> round = new LinkedHashMap<>();
 
     /// It changes only between rounds, so that no source is sent to two Directors at once.
     private final Map<Source, EndpointHealth> endpoints = new HashMap<>();
@@ -156,9 +159,15 @@ public final class SyslogReplay implements QueueReplay {
         if (directors == null || endpoint == null) {
             return false;
         }
-        boolean sharesConnections = mayShareConnections && isolatedChunks == 0;
+        boolean sharesConnections = mayShareConnections
+                && isolatedChunks == 0
+                && !round.containsKey(origin.source())
+                && !writer.mayLookCounted(batch);
         var key = new SenderKey(directors, endpoint, batch.kind(), sharesConnections ? null : origin);
         var sender = senders.computeIfAbsent(key, _ -> new Sender(key, origin));
+        if (sharesConnections && !round.containsKey(endpoint)) {
+            round.putFirst(endpoint, new LinkedHashSet<>());
+        }
         round.computeIfAbsent(sharesConnections ? endpoint : origin.source(), _ -> new LinkedHashSet<>())
                 .add(sender);
         var queue = sender.forwarder.queue;
@@ -179,8 +188,14 @@ public final class SyslogReplay implements QueueReplay {
     /// Starts the senders whose turn it is, and returns whether the round is over.
     private boolean deliver() {
         int running = 0;
-        for (var lines = round.values().iterator(); lines.hasNext() && running < CONNECTIONS_MAX; ) {
-            var line = lines.next();
+        boolean sharing = false;
+        for (var lines = round.entrySet().iterator(); lines.hasNext() && running < CONNECTIONS_MAX; ) {
+            var entry = lines.next();
+            boolean shared = entry.getKey() instanceof EndpointHealth;
+            if (sharing && !shared) {
+                break;
+            }
+            var line = entry.getValue();
             while (!line.isEmpty() && line.getFirst().forwarder.isIdle()) {
                 line.removeFirst().oldestRound = roundNumber;
             }
@@ -189,6 +204,7 @@ public final class SyslogReplay implements QueueReplay {
             } else {
                 line.getFirst().start();
                 running++;
+                sharing = shared;
             }
         }
         delivering = running > 0;
