@@ -11,7 +11,6 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -81,6 +80,21 @@ class ConcurrentBatchesIT {
     }
 
     @Test
+    void aRequestBeginsBehindOthersThatWaitForTheirTurn() throws IOException {
+        try (var client = RawHttp2Connection.connect(gateway.port())
+                        .request(1, "POST", "/", false)
+                        .data(1, FRAME, false);
+                var director = accept()) {
+            director.nextRequest();
+
+            endFirstRequestBehind(client, 2);
+
+            assertThat(director.nextRequest().streamId()).isEqualTo(3);
+            assertThat(director.nextRequest().streamId()).isEqualTo(5);
+        }
+    }
+
+    @Test
     void ifTheyAreTooLargeToHoldTheNewestAreRefused() throws Exception {
         try (var client = RawHttp2Connection.connect(gateway.port()).request(1, "POST", "/", false);
                 var director = accept()) {
@@ -114,8 +128,8 @@ class ConcurrentBatchesIT {
                     }
                 }
                 client.data(1, "x", true);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            } catch (IOException _) {
+                // The test has ended.
             }
         });
     }

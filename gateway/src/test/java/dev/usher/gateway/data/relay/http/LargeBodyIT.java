@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -97,7 +98,7 @@ class LargeBodyIT {
     }
 
     @Test
-    void bodiesOverTlsKeepTheirBytesAndBorders(@TempDir Path directory) throws Exception {
+    void bodiesOverTlsKeepTheirBytesAndARefusalReachesTheSender(@TempDir Path directory) throws Exception {
         var authority = new TestCertificates();
         var issued = authority.issue(directory, "one", "localhost", "127.0.0.1");
         var tls = new ListenerTlsSettings(
@@ -106,12 +107,15 @@ class LargeBodyIT {
         try (var certificates = ReloadableCertificates.open(tls, InstantSource.system());
                 var gateway = TestGatewayOptions.with(hashingDirector())
                         .tls(certificates)
+                        .bodyBytesMax(1024 * KIB)
+                        .ticker(new FakeTicker())
                         .start();
                 var client = RawClient.connectTls(gateway.port(), authority.clientContext())) {
             for (int size : List.of(600 * KIB, 5, 16 * KIB + 1, 256 * KIB)) {
                 var body = text(new Random(size), size);
                 assertThat(client.post("/", body).body()).isEqualTo(Integer.toString(body.hashCode()));
             }
+            assertThat(client.post("/", "x".repeat(8192 * KIB)).status()).isEqualTo(413);
         }
     }
 

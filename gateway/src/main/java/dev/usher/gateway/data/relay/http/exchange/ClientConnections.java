@@ -33,6 +33,7 @@ public final class ClientConnections {
     /// @param newHeldBytesMax how many bytes of one connection may wait for slow Directors
     public void checkTimeouts(boolean memoryShort, int newHeldBytesMax) {
         loop.heldBytesMax = newHeldBytesMax;
+        loop.heldBytesGrowth = 0;
         long now = loop.readClock();
         pendingBytes = 0;
         // Backwards, as a connection may remove itself.

@@ -34,6 +34,9 @@ public final class HttpEventLoopState {
     /// How many bytes of one HTTP/2 connection may wait for slow Directors.
     public int heldBytesMax;
 
+    /// By how much those of all connections have grown since memory was last added up.
+    public long heldBytesGrowth;
+
     /// Null while bytes cannot be spliced. The thread that binds the first plain listener sets it.
     public volatile @Nullable SocketSplicer splicer;
 

@@ -33,6 +33,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     private ClientConnections.@Nullable Registration registration;
     private @Nullable Http1ClientStream stream;
     private DownstreamState state = DownstreamState.HEAD;
+    private boolean discardsBeforeTls;
     final Http1RequestReader input;
 
     final DownstreamTimeout timeout;
@@ -135,6 +136,10 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     /// Half-closes after the last write, and reads on for a while: a reset could destroy the response.
     void linger() {
+        if (state == DownstreamState.BODY && context.settings().tls() != null) {
+            discardsBeforeTls = true;
+            channel().pipeline().addFirst(new Discarder());
+        }
         enter(DownstreamState.LINGER);
         if (!input.isProcessing()) {
             input.release();
@@ -253,7 +258,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
             case SslHandshakeCompletionEvent _ -> timeout.startIdleTimeout();
             case ChannelInputShutdownEvent _ -> onInputClosed();
             // BoringSSL answers close_notify with its own: nothing more can be sent.
-            case SslCloseCompletionEvent _ -> onDisconnect();
+            case SslCloseCompletionEvent _ when !discardsBeforeTls -> onDisconnect();
             default -> {}
         }
         if (!(event instanceof ChannelInputShutdownReadComplete)) {
@@ -322,5 +327,11 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         if (state != DownstreamState.REPLACED) {
             context.stages().recorder().onDisconnected();
         }
+    }
+
+    /// After its close_notify, TLS takes the rest of a refused body for the end of the connection.
+    private static final class Discarder extends SimpleChannelInboundHandler<ByteBuf> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {}
     }
 }

@@ -9,11 +9,14 @@ import java.util.List;
 /// Counts the bytes of one connection that wait for slow receivers. Above a limit a client's connection is not read.
 ///
 /// That also stops its other streams, and a Director with few workers may wait for just those before it reads on. So
-/// the limit grows while another stream needs the connection, and in the end waiting requests are refused. *Confined to
+/// the limit grows for a connection with several streams, and in the end waiting requests are refused. *Confined to
 /// one event loop.*
 final class HeldRequestBytes {
 
     private static final int FACTOR_MAX = 8;
+
+    /// Between two checks of the memory, all connections together may add so many times the limit of one.
+    private static final long GROWTH_FACTOR = 4;
 
     /// So low a limit means that memory is short.
     private static final int FIXED_UP_TO_BYTES = 256 << 10;
@@ -31,10 +34,15 @@ final class HeldRequestBytes {
 
     void add(int difference) {
         bytes += difference;
+        loop.heldBytesGrowth += difference;
         lastChangeNanos = loop.lastNanos();
     }
 
     boolean isWithinLimit() {
+        return fits() && (bytes <= FIXED_UP_TO_BYTES || loop.heldBytesGrowth <= GROWTH_FACTOR * loop.heldBytesMax);
+    }
+
+    private boolean fits() {
         return bytes <= (long) loop.heldBytesMax * (loop.heldBytesMax > FIXED_UP_TO_BYTES ? factor : 1);
     }
 
@@ -45,11 +53,13 @@ final class HeldRequestBytes {
         if (bytes <= loop.heldBytesMax) {
             factor = 1;
         }
-        if (isWithinLimit() || streams.stream().noneMatch(HeldRequestBytes::needsReading)) {
+        if (fits() || streams.size() < 2) {
             return List.of();
         }
         factor = Math.min(2 * factor, FACTOR_MAX);
-        if (isWithinLimit() || nowNanos - lastChangeNanos < STALL_NANOS) {
+        if (fits()
+                || nowNanos - lastChangeNanos < STALL_NANOS
+                || streams.stream().noneMatch(HeldRequestBytes::needsReading)) {
             return List.of();
         }
         var waiting = streams.stream()
