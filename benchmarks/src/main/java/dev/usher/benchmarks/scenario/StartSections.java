@@ -17,14 +17,14 @@ final class StartSections {
     /// Must run while no other gateway does, which would share pages and so lower the PSS.
     static void memory(Testbed testbed, Findings findings) throws IOException, InterruptedException {
         var table = findings.table(
-                "MiB of a gateway with two cores and the access log on, 5 s after it is ready.",
+                "MiB of a gateway with two cores and the access log on, 15 s after it is ready.",
                 "Store | PSS | RSS | Anonymous | Target for PSS");
         for (var store : List.of(false, true)) {
             var launcher = GatewayLauncher.configure(testbed.inputs(), true, store ? "store:\n" : "");
             var readings = new double[MEMORY_FIELDS.size()][testbed.options().roundsOr(3)];
             for (var round = 0; round < readings[0].length; round++) {
                 try (var process = launcher.start("0,1").proxyProcess()) {
-                    Thread.sleep((long) (testbed.options().seconds(5) * 1000));
+                    Thread.sleep((long) (testbed.options().seconds(15) * 1000));
                     for (var field = 0; field < readings.length; field++) {
                         readings[field][round] = ProcessCost.mib(process.pid(), MEMORY_FIELDS.get(field));
                     }
