@@ -157,7 +157,7 @@ public final class CertificateCommand extends BaseCommand.Group {
         }
     }
 
-    private record Validity(Instant now, Duration duration, SecureRandom random) {
+    record Validity(Instant now, Duration duration, SecureRandom random) {
         CertificateGenerator generator() {
             return new CertificateGenerator(now, duration, random);
         }
