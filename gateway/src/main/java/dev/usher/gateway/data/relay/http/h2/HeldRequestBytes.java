@@ -53,7 +53,7 @@ final class HeldRequestBytes {
         if (bytes <= loop.heldBytesMax) {
             factor = 1;
         }
-        if (fits() || streams.size() < 2) {
+        if (fits() || streams.stream().filter(stream -> !stream.awaitsUpgrade()).count() < 2) {
             return List.of();
         }
         factor = Math.min(2 * factor, FACTOR_MAX);

@@ -220,6 +220,11 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
+    boolean awaitsUpgrade() {
+        return earlyFrames != null;
+    }
+
+    @Override
     public ByteBufAllocator allocator() {
         return client.channel().alloc();
     }

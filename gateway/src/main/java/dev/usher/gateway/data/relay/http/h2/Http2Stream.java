@@ -97,6 +97,11 @@ abstract class Http2Stream implements RelaySink {
         return queuedBytes == 0;
     }
 
+    /// Whether it asks for a WebSocket that its Director has not agreed to yet.
+    boolean awaitsUpgrade() {
+        return false;
+    }
+
     boolean paused() {
         return paused;
     }
