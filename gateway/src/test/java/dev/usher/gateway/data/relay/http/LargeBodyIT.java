@@ -7,9 +7,12 @@ import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,6 +69,29 @@ class LargeBodyIT {
                 assertThat(pieces.take()).isEqualTo(piece);
             }
             assertThat(client.reply().status()).isEqualTo(413);
+        }
+    }
+
+    @Test
+    void aStalledHttp2UploadHoldsBackNeitherItsPiecesNorOtherFrames() throws Exception {
+        var pieces = new LinkedBlockingQueue<String>();
+        var director = StubDirector.scripted("one", stub -> {
+            stub.head();
+            for (int i = 0; i < 3; i++) {
+                pieces.add(stub.read(3));
+            }
+            stub.awaitEnd();
+        });
+        try (var gateway = TestGatewayOptions.with(director).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/", false, "content-length: " + 500 * KIB);
+            for (var piece : List.of("one", "two", "six")) {
+                client.data(1, piece, false);
+                assertThat(pieces.take()).isEqualTo(piece);
+            }
+            client.frame(Http2FrameTypes.PING, 0, 0, new byte[8]);
+
+            assertThat(client.awaitFrame(Http2FrameTypes.PING).flags()).isEqualTo(Http2Flags.ACK);
         }
     }
 

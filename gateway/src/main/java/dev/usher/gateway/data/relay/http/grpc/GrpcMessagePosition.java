@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.http.grpc;
 
 import io.netty.buffer.ByteBuf;
 
-/// Follows the length-prefixed messages of a gRPC response. A position is a `long` that starts at 0, so that a call
+/// Follows the length-prefixed messages of a gRPC body. A position is a `long` that starts at 0, so that a call
 /// needs no object for it. *Stateless.*
 public final class GrpcMessagePosition {
     private static final int PREFIX_BYTES = 5;
@@ -43,6 +43,11 @@ public final class GrpcMessagePosition {
     /// The number of complete messages; 2 for any more.
     public static int messages(long position) {
         return (int) (position >>> MESSAGES_SHIFT);
+    }
+
+    /// The bytes that the current message still lacks; 0 until its prefix is complete.
+    public static long remaining(long position) {
+        return prefixBytes(position) == PREFIX_BYTES ? position & REMAINING_MASK : 0;
     }
 
     public static boolean atBoundary(long position) {

@@ -49,6 +49,9 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     /// How far the response of a gRPC call was written, as a [GrpcMessagePosition].
     private long grpcPosition;
 
+    /// How far its request was read.
+    private long grpcRequestPosition;
+
     Http2ClientStream(int id, Http2DownstreamHandler client, ClientConnectionContext context, long startedNanos) {
         super(id, client);
         this.client = client;
@@ -123,6 +126,10 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             current.reject(RejectionCause.BODY_TOO_LARGE);
             return;
         } else if (current instanceof HttpExchange request) {
+            if (grpc) {
+                grpcRequestPosition = GrpcMessagePosition.advance(grpcRequestPosition, in, count);
+            }
+            client.lastUpload = this;
             request.requestBody().write(in, count);
             if (request.waitsForConnection()) {
                 setReceiving(false);
@@ -130,6 +137,14 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         }
         timeout.startIdleTimeout();
         client.flushLater(current);
+    }
+
+    /// What is missing of the current gRPC message, or else of a body of known length; 0 if the client may not send it.
+    long owedBytes() {
+        if (closed() || paused() || remoteEnded()) {
+            return 0;
+        }
+        return grpc ? GrpcMessagePosition.remaining(grpcRequestPosition) : Math.max(0, contentLength - receivedBytes);
     }
 
     private Http2Exception malformedBody() {

@@ -69,6 +69,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private final UnfinishedInputBudget.Share share;
     final ClientConnections clients;
     private ClientConnections.@Nullable Registration registration;
+    private @Nullable Http2BodyGatherer gatherer;
     private long lastProgressNanos;
     private int prefaceBytes;
 
@@ -84,6 +85,10 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private long goAwayNanos;
 
     private boolean lastGoAwaySent;
+
+    /// The stream whose body went on last in this turn of reading.
+    @Nullable
+    Http2ClientStream lastUpload;
 
     public Http2DownstreamHandler(
             ClientConnectionContext context, ClientConnections clients, Http2EventLoopState http2) {
@@ -117,6 +122,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         super.handlerAdded(ctx);
+        gatherer = new Http2BodyGatherer(loop, ctx.channel());
         registration = clients.add(this, context.stages().connection());
         timeout.startIdleTimeout();
         sendSettings(
@@ -145,6 +151,13 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             pending.release();
             reader.release();
         }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        super.channelReadComplete(ctx);
+        Objects.requireNonNull(gatherer).await(lastUpload == null ? 0 : lastUpload.owedBytes());
+        lastUpload = null;
     }
 
     @Override

@@ -5,9 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.testkit.SeededRuns;
 import io.netty.buffer.Unpooled;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GrpcMessagePositionTest {
+    @Test
+    void whatAMessageLacksIsKnownOnlyAfterItsPrefix() {
+        var bytes = Unpooled.buffer().writeByte(1).writeInt(70_000).writeZero(70_000);
+
+        assertThat(IntStream.of(0, 4, 5, 1005, 70_005)
+                        .mapToLong(
+                                count -> GrpcMessagePosition.remaining(GrpcMessagePosition.advance(0, bytes, count))))
+                .containsExactly(0L, 0L, 70_000L, 69_000L, 0L);
+    }
+
     @Test
     void findsTheEndsOfMessagesHoweverTheyAreSplit() {
         SeededRuns.forAll(300, random -> {
