@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
+import dev.usher.gateway.app.process.CompilerPriority;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
@@ -90,6 +91,7 @@ final class GatewayCommand extends BaseCommand {
         if (configuration.gateway().warmUp() && isWarmUpAllowed()) {
             WarmUp.run(configuration, context().ticker(), afterStop);
         }
+        CompilerPriority.lower();
         var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         var options = new Gateway.StartOptions(watcher, configuration, startupSockets, this::printFirstUser);

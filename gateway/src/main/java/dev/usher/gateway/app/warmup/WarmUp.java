@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 public final class WarmUp {
 
     private static final System.Logger LOG = System.getLogger(WarmUp.class.getName());
-    private static final int SHORT_ROUNDS = 20;
+    private static final int SHORT_ROUNDS = 8;
     private static final int LONG_ROUNDS = 100;
-    private static final Duration TRAFFIC_TIME = Duration.ofMillis(1750);
+    private static final Duration TRAFFIC_TIME = Duration.ofMillis(1700);
 
-    /// Only a machine that is overloaded or a disk that hangs needs more than a moment to close everything.
+    /// Only a machine that is overloaded or a disk that hangs needs more than a moment to open and close everything.
     private static final Duration CLOSE_TIME = Duration.ofSeconds(10);
 
     private WarmUp() {}

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 /// *Confined to one event loop.*
 final class WarmUpClient extends SimpleChannelInboundHandler<ByteBuf> {
 
+    private static final int PIECE_BYTES = 16 << 10;
+
     final CompletableFuture<Void> done = new CompletableFuture<>();
 
     private final Iterator<byte[]> requests;
@@ -55,11 +57,21 @@ final class WarmUpClient extends SimpleChannelInboundHandler<ByteBuf> {
             ctx.close();
             return;
         }
-        var request = requests.next();
-        var written = ctx.writeAndFlush(ctx.alloc().ioBuffer(request.length).writeBytes(request));
-        if (!awaitsResponses) {
-            // Lets the relay read in between.
-            written.addListener(_ -> ctx.executor().schedule(() -> sendNext(ctx), 1, TimeUnit.NANOSECONDS));
+        send(ctx, requests.next(), 0);
+    }
+
+    /// A large request goes in pieces, as over a network.
+    private void send(ChannelHandlerContext ctx, byte[] request, int from) {
+        int count = Math.min(PIECE_BYTES, request.length - from);
+        ctx.writeAndFlush(ctx.alloc().ioBuffer(count).writeBytes(request, from, count), ctx.voidPromise());
+        if (from + count < request.length) {
+            afterRelayHasRead(ctx, () -> send(ctx, request, from + count));
+        } else if (!awaitsResponses) {
+            afterRelayHasRead(ctx, () -> sendNext(ctx));
         }
+    }
+
+    private static void afterRelayHasRead(ChannelHandlerContext ctx, Runnable next) {
+        var _ = ctx.executor().schedule(next, 1, TimeUnit.NANOSECONDS);
     }
 }

@@ -34,7 +34,7 @@ final class WarmUpClients implements AutoCloseable {
     private static final String HTTP2 = "h2";
     private static final int SHORT_WRITES = 4;
     private static final int LONG_WRITES = 32;
-    private static final int LONG_CONNECTIONS = 4;
+    private static final int LONG_CONNECTIONS = 8;
     private static final int DATAGRAMS_OF_ONE_SIZE = 4;
 
     private final NettyResources netty;
@@ -49,9 +49,9 @@ final class WarmUpClients implements AutoCloseable {
 
     WarmUpClients(NettyResources netty, String token) {
         this.netty = netty;
-        var batch = WarmUpMessages.http1Requests(token, 1024, 200, 1024, 8192, 1024, 200, 1024, 32_768);
+        var batch = WarmUpMessages.http1Requests(token, 8192, 1024, 200, 1024, 200, 1024, 200, 32_768);
         var requests =
-                Collections.nCopies(8, batch).stream().flatMap(List::stream).toList();
+                Collections.nCopies(4, batch).stream().flatMap(List::stream).toList();
         this.longHttp = Collections.nCopies(LONG_CONNECTIONS, new Script(HTTP1, requests));
         this.shortHttp = List.of(
                 new Script(HTTP1, WarmUpMessages.http1Requests(token, 1024, 8192, 200, 32_768, 1024, 70_000)),

@@ -59,10 +59,19 @@ final class WarmUpDirector {
 
     /// Also takes syslog, in which no request ends.
     private static final class Http1Service extends SimpleChannelInboundHandler<ByteBuf> {
+
+        /// Code that was compiled without seeing a request wait for its connection is discarded at the first that does.
+        private static final int RESPONSES_MAX = 50;
+
+        private int responses;
+
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, ByteBuf bytes) {
             if (bytes.getByte(bytes.writerIndex() - 1) == WarmUpMessages.REQUEST_END) {
-                respond(ctx, ctx.alloc().ioBuffer().writeBytes(WarmUpMessages.HTTP1_RESPONSE));
+                var response = ++responses < RESPONSES_MAX
+                        ? WarmUpMessages.HTTP1_RESPONSE
+                        : WarmUpMessages.LAST_HTTP1_RESPONSE;
+                respond(ctx, ctx.alloc().ioBuffer().writeBytes(response));
             }
         }
     }

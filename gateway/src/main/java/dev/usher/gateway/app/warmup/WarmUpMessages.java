@@ -25,10 +25,8 @@ final class WarmUpMessages {
     static final char REQUEST_END = '~';
 
     static final String RESPONSE_BODY = "{\"partialSuccess\":{}}";
-    static final byte[] HTTP1_RESPONSE =
-            ascii("HTTP/1.1 200 OK\r\nServer: warm-up\r\nDate: Thu, 01 Jan 2026 00:00:00 GMT\r\n"
-                    + "Connection: keep-alive\r\nContent-Type: application/json\r\nContent-Length: "
-                    + RESPONSE_BODY.length() + "\r\n\r\n" + RESPONSE_BODY);
+    static final byte[] HTTP1_RESPONSE = http1Response("keep-alive");
+    static final byte[] LAST_HTTP1_RESPONSE = http1Response("close");
 
     private static final String SYSLOG = "<134>1 2026-01-01T00:00:00Z host warm-up 1 - - " + "event ".repeat(20);
     private static final int MESSAGES_PER_WRITE = 16;
@@ -45,6 +43,12 @@ final class WarmUpMessages {
             encode(new DefaultHttp2HeadersEncoder(), new DefaultHttp2Headers().add("grpc-status", "0"));
 
     private WarmUpMessages() {}
+
+    private static byte[] http1Response(String connection) {
+        return ascii("HTTP/1.1 200 OK\r\nServer: warm-up\r\nDate: Thu, 01 Jan 2026 00:00:00 GMT\r\nConnection: "
+                + connection + "\r\nContent-Type: application/json\r\nContent-Length: " + RESPONSE_BODY.length()
+                + "\r\n\r\n" + RESPONSE_BODY);
+    }
 
     /// The requests of one connection.
     static List<byte[]> http1Requests(String token, int... bodyBytes) {

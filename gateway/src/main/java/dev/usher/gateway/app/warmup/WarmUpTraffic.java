@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param accessLog null for none
 /// @param shortRounds send a little of everything, which gets most code out of the interpreter
 /// @param longRounds follow, and send much on each connection, which brings the hottest code to the optimising compiler
-/// @param timeLimit ends the traffic before its last round
+/// @param timeLimit counts from the first round, and ends the traffic before its last one
 public record WarmUpTraffic(
         List<WarmUpListener> listeners,
         LogSettings.@Nullable Format accessLog,
@@ -40,8 +40,6 @@ public record WarmUpTraffic(
     public List<ListenerStatus> run(Path folder, Ticker ticker)
             throws IOException, GeneralSecurityException, CertificateLoadException, ExecutionException,
                     InterruptedException {
-        long deadlineNanos = ticker.nanos() + timeLimit.toNanos();
-        LongSupplier nanosLeft = () -> deadlineNanos - ticker.nanos();
         try (var temporary = new WarmUpDataPlane(ticker);
                 var clients = new WarmUpClients(temporary.netty, temporary.token)) {
             var configuration = temporary.configure(listeners, folder);
@@ -54,6 +52,9 @@ public record WarmUpTraffic(
             for (var listener : configuration.listeners()) {
                 ports.add(temporary.listen(dataPlane, listener));
             }
+            // Up to here it has loaded what the start needs anyway.
+            long deadlineNanos = ticker.nanos() + timeLimit.toNanos();
+            LongSupplier nanosLeft = () -> deadlineNanos - ticker.nanos();
             for (int round = 0; round < shortRounds + longRounds && nanosLeft.getAsLong() > 0; round++) {
                 temporary.setOutage(round / OUTAGE_ROUNDS % 2 == 0);
                 sendRound(clients, ports, round >= shortRounds)
