@@ -45,7 +45,10 @@ final class SizingSection {
     private void measure(Findings findings) throws IOException, InterruptedException {
         var samples = windows();
         findings.keep("windows", samples);
-        var process = new SizingModel.Cost(idleMicros(), residentKib());
+        // An idle gateway returns memory, which the connections below would then seem to need.
+        var loadedKib = residentKib();
+        var process = new SizingModel.Cost(idleMicros(), loadedKib);
+        testbed.warmUp(gateway, REQUESTS);
         ToDoubleFunction<Workload> micros = workload ->
                 samples.estimate(workload.title(), Agents.Sample::cpuMicros).median()
                         - process.micros() / workload.rate();
@@ -106,13 +109,16 @@ final class SizingSection {
         return Math.max(0, during - before);
     }
 
-    /// CPU time for a second; the median leaves out what the load before left to do.
+    /// CPU time for a second, without the compilers; the median leaves out what the load before left to do.
     private double idleMicros() throws InterruptedException {
-        var readings = new double[testbed.options().roundsOr(3)];
+        var readings = new double[testbed.options().roundsOr(5)];
         for (var index = 0; index < readings.length; index++) {
             var cpu = CpuMeter.start(pid);
             Thread.sleep(Duration.ofSeconds(1));
-            readings[index] = cpu.nanos() / 1e3;
+            var compiling = cpu.threadNanos("Compiler").stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            readings[index] = (cpu.nanos() - compiling) / 1e3;
         }
         return Estimate.of(readings).median();
     }

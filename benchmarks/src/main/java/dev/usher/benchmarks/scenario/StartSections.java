@@ -17,7 +17,7 @@ final class StartSections {
     /// Must run while no other gateway does, which would share pages and so lower the PSS.
     static void memory(Testbed testbed, Findings findings) throws IOException, InterruptedException {
         var table = findings.table(
-                "MiB of a gateway with two cores and the access log on, 15 s after it is ready.",
+                "MiB of a gateway with two cores and the access log on, as the median of a reading each second from 15 to 29 s after it is ready.",
                 "Store | PSS | RSS | Anonymous | Target for PSS");
         for (var store : List.of(false, true)) {
             var launcher = GatewayLauncher.configure(testbed.inputs(), true, store ? "store:\n" : "");
@@ -25,8 +25,10 @@ final class StartSections {
             for (var round = 0; round < readings[0].length; round++) {
                 try (var process = launcher.start("0,1").proxyProcess()) {
                     Thread.sleep((long) (testbed.options().seconds(15) * 1000));
+                    var seconds =
+                            readEachSecond(process.pid(), testbed.options().quick() ? 1 : 15);
                     for (var field = 0; field < readings.length; field++) {
-                        readings[field][round] = ProcessCost.mib(process.pid(), MEMORY_FIELDS.get(field));
+                        readings[field][round] = Estimate.of(seconds[field]).median();
                     }
                 }
             }
@@ -40,6 +42,18 @@ final class StartSections {
                     Findings.verdict(target, pss.median() <= target));
         }
         findings.text("The first round creates the store, and the others open it.");
+    }
+
+    /// A single compilation can add a tenth for some seconds.
+    private static double[][] readEachSecond(long pid, int count) throws IOException, InterruptedException {
+        var readings = new double[MEMORY_FIELDS.size()][count];
+        for (var second = 0; second < count; second++) {
+            for (var field = 0; field < readings.length; field++) {
+                readings[field][second] = ProcessCost.mib(pid, MEMORY_FIELDS.get(field));
+            }
+            Thread.sleep(Duration.ofSeconds(1));
+        }
+        return readings;
     }
 
     static void cold(Testbed testbed, Findings findings) throws IOException, InterruptedException {
