@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestCertificates;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("full")
 class IdleFootprintIT {
+
+    private static final String OPTIONAL_LIBRARIES = "com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql)";
 
     @Test
     void onlyPagesWithinTheGivenBytesAreDiscarded() {
@@ -37,9 +41,30 @@ class IdleFootprintIT {
         assertThat(bytes).startsWith(1).endsWith(1);
     }
 
-    /// Java links all classes of an AOT cache, used or not, so only Bouncy Castle stays out with one.
+    @Test
+    void theLeanCacheHasTheDataPlaneAndNoOptionalLibrary(@TempDir Path folder) throws IOException {
+        var log = folder.resolve("classes.log");
+        var command = List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=" + log,
+                Path.of("bin/usher").toAbsolutePath().toString(),
+                "gateway",
+                "--help");
+
+        try (var process = JavaProcess.startCommand(folder.resolve("output.log"), command)) {
+            assertThat(process.exitCode(60)).isZero();
+        }
+
+        assertThat(Files.readAllLines(log))
+                .anyMatch(line -> line.contains(".Http2DownstreamHandler source: shared"))
+                .filteredOn(Pattern.compile(" (" + OPTIONAL_LIBRARIES + ")").asPredicate())
+                .isEmpty();
+    }
+
+    /// Java links all classes of an AOT cache, used or not, so only Bouncy Castle stays out with that of all services.
     @ParameterizedTest
-    @CsvSource({"off, com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql)", "auto, org.bouncycastle"})
+    @CsvSource({"off, " + OPTIONAL_LIBRARIES, "auto, org.bouncycastle"})
     void librariesThatTheFileDoesNotNeedAreNotRead(String cacheMode, String packages, @TempDir Path folder)
             throws IOException {
         var ports = new LocalPorts();

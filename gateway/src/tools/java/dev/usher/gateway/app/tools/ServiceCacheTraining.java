@@ -39,10 +39,7 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
     public Integer call() throws Exception {
         var directory = QuickstartDirectory.open(folder);
         // First, since the quickstart would take the processors, and its sidecars would fill the cache meanwhile.
-        for (var format : LogSettings.Format.values()) {
-            new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, /* longRounds= */ 1, TRAFFIC_TIME)
-                    .run(Files.createTempDirectory(folder, "traffic"), Ticker.system());
-        }
+        relayTraffic(folder);
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
         var ports = IntStream.iterate(10_000, offset -> offset + 100)
                 .limit(100)
@@ -58,6 +55,13 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
         }
         Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
         return 0;
+    }
+
+    static void relayTraffic(Path folder) throws Exception {
+        for (var format : LogSettings.Format.values()) {
+            new WarmUpTraffic(WarmUpListener.ALL, format, ROUNDS, /* longRounds= */ 1, TRAFFIC_TIME)
+                    .run(Files.createTempDirectory(folder, "traffic"), Ticker.system());
+        }
     }
 
     private static void runInThread(QuickstartProcessDefinition definition) {
