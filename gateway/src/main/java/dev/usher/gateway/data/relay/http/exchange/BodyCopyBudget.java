@@ -24,6 +24,11 @@ public final class BodyCopyBudget {
         return granted;
     }
 
+    /// Whether bodies may take more than their size, to save the time for a copy.
+    boolean isMostlyFree() {
+        return usedBytes.get() < bytesMax / 4;
+    }
+
     void release(int bytes) {
         usedBytes.addAndGet(-bytes);
     }

@@ -5,7 +5,6 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
-import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// The request of one exchange on its way to a Director.
@@ -15,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Director can refuse to process it. *Confined to one event loop.*
 final class RelayedRequest implements BodySink {
 
-    /// A body is held in pieces of this size, so that it is not copied again as it grows. The first needs no budget.
-    private static final int PIECE_BYTES = 64 * 1024;
+    /// The budget is taken in pieces of this size. The first is free.
+    private static final int PIECE_BYTES = HeldBody.SHORT_BYTES;
 
     /// The largest message that gRPC servers take by default, with its prefix.
     private static final int REPEATED_BYTES_MAX = 4 * 1024 * 1024 + 5;
@@ -35,9 +34,7 @@ final class RelayedRequest implements BodySink {
     private HttpHead head;
     private @Nullable BodySink director;
     private boolean directorReportsUnprocessed;
-    private @Nullable ArrayList<ByteBuf> fullPieces;
-    private @Nullable ByteBuf lastPiece;
-    private int heldBytes;
+    private @Nullable HeldBody body;
     private int budgetBytes;
     private long sentNanos;
     private byte[] trailer = NO_TRAILER;
@@ -90,31 +87,26 @@ final class RelayedRequest implements BodySink {
         director = stream;
         directorReportsUnprocessed = reportsUnprocessed;
         sentNanos = loop.lastNanos();
-        for (int i = 0; fullPieces != null && i < fullPieces.size(); i++) {
-            stream.write(fullPieces.get(i).duplicate(), PIECE_BYTES);
-        }
-        if (lastPiece != null) {
-            stream.write(lastPiece.duplicate(), lastPiece.readableBytes());
+        if (body != null) {
+            body.writeTo(stream);
         }
         if (complete) {
             stream.end(head.identity.withoutReplaced(trailer, tokenHeader));
         }
-        if (!tryKeep(heldBytes)) {
+        if (!tryKeep(0, 0)) {
             releaseCopy();
         }
     }
 
-    /// Whether so many bytes of the body are kept although the Director has got them; takes the budget for them.
-    private boolean tryKeep(int bytes) {
+    /// Whether the body is kept although the Director has got it, also if it grows by so much; takes the budget for it.
+    private boolean tryKeep(int moreBytes, int moreMemoryBytes) {
+        int bytes = (body == null ? 0 : body.bytes()) + moreBytes;
         if (!directorReportsUnprocessed) {
             return idempotent && bytes <= PIECE_BYTES;
         }
-        if (bytes <= PIECE_BYTES) {
-            return true;
-        }
-        int missing = (bytes - 1) / PIECE_BYTES * PIECE_BYTES - budgetBytes;
-        if (Math.max(bytes, head.contentLength) > REPEATED_BYTES_MAX
-                || missing > 0 && !loop.bodyCopies.tryTake(missing)) {
+        int missing = Math.max(0, (heldBytes() + moreMemoryBytes - 1) / PIECE_BYTES * PIECE_BYTES - budgetBytes);
+        if ((bytes > PIECE_BYTES && Math.max(bytes, head.contentLength) > REPEATED_BYTES_MAX)
+                || (missing > 0 && !loop.bodyCopies.tryTake(missing))) {
             return false;
         }
         budgetBytes += missing;
@@ -137,29 +129,20 @@ final class RelayedRequest implements BodySink {
     }
 
     private void hold(ByteBuf in, int count) {
-        if (director != null && !tryKeep(heldBytes + count)) {
+        if (body == null) {
+            body = new HeldBody(allocator);
+        }
+        if (director != null
+                && directorReportsUnprocessed
+                && body.mayShare(in, count)
+                && loop.bodyCopies.isMostlyFree()
+                && tryKeep(count, body.costOfSharing(in))) {
+            body.share(in, count);
+        } else if (director == null || tryKeep(count, count)) {
+            body.copy(in, count);
+        } else {
             releaseCopy();
-            return;
         }
-        for (int copied = 0; copied < count; ) {
-            var piece = pieceWithRoom(count);
-            int bytes = Math.min(count - copied, PIECE_BYTES - piece.readableBytes());
-            piece.writeBytes(in, in.readerIndex() + copied, bytes);
-            copied += bytes;
-        }
-        heldBytes += count;
-    }
-
-    private ByteBuf pieceWithRoom(int expectedBytes) {
-        if (lastPiece == null) {
-            lastPiece = allocator.directBuffer(Math.min(expectedBytes, PIECE_BYTES));
-        } else if (lastPiece.readableBytes() == PIECE_BYTES) {
-            var next = allocator.directBuffer(PIECE_BYTES);
-            fullPieces = fullPieces == null ? new ArrayList<>() : fullPieces;
-            fullPieces.add(lastPiece);
-            lastPiece = next;
-        }
-        return lastPiece;
     }
 
     @Override
@@ -185,7 +168,7 @@ final class RelayedRequest implements BodySink {
     }
 
     int heldBytes() {
-        return heldBytes;
+        return body == null ? 0 : body.memoryBytes();
     }
 
     void onDirectorLost() {
@@ -211,14 +194,9 @@ final class RelayedRequest implements BodySink {
 
     private void releaseBody() {
         held = false;
-        heldBytes = 0;
-        if (lastPiece != null) {
-            lastPiece.release();
-            lastPiece = null;
-        }
-        if (fullPieces != null) {
-            fullPieces.forEach(ByteBuf::release);
-            fullPieces = null;
+        if (body != null) {
+            body.release();
+            body = null;
         }
         if (budgetBytes > 0) {
             loop.bodyCopies.release(budgetBytes);

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
@@ -39,6 +40,9 @@ final class Http2UpstreamHandler extends Http2Connection {
     private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final int STREAM_ID_MAX = Integer.MAX_VALUE - 2;
+
+    /// What one read of a client has brought leaves in one system call.
+    private static final WriteBufferWaterMark UNSENT_BYTES = new WriteBufferWaterMark(144 << 10, 288 << 10);
 
     private final Http2ConnectionPool pool;
     final boolean encrypted;
@@ -94,6 +98,7 @@ final class Http2UpstreamHandler extends Http2Connection {
     }
 
     private void start() {
+        channel().config().setWriteBufferWaterMark(UNSENT_BYTES);
         writer().writePreface();
         sendSettings(
                 Http2CodecUtil.SETTINGS_ENABLE_PUSH,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.data.relay.http.message.BodySink;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.time.Duration;
@@ -66,6 +67,55 @@ class RelayedRequestTest {
         requests.forEach(request -> request.expireCopy(ticker.nanos()));
 
         assertThat(requests).filteredOn(RelayedRequestTest::isKept).containsExactly(waiting, small);
+    }
+
+    @Test
+    void aRepeatedBodyHasItsOwnBytesOfBuffersThatOtherStreamsFilledToo() {
+        for (int seed = 0; seed < 50; seed++) {
+            var random = new Random(seed);
+            var request = send(0);
+            var expected = Unpooled.buffer();
+            var reads = new ArrayList<ByteBuf>();
+            while (expected.readableBytes() < LARGE / 4) {
+                var bytes = new byte[1 + random.nextInt(100_000)];
+                random.nextBytes(bytes);
+                var read = Unpooled.wrappedBuffer(bytes);
+                reads.add(read);
+                while (read.isReadable()) {
+                    int count = Math.min(read.readableBytes(), 1 + random.nextInt(16_384));
+                    expected.writeBytes(read, read.readerIndex(), count);
+                    request.write(read, count);
+                    read.skipBytes(Math.min(read.readableBytes(), random.nextInt(1 + 1000 * seed)));
+                }
+                read.release();
+            }
+
+            assertThat(repeat(request)).as("seed %d", seed).isEqualTo(expected);
+            assertThat(reads.stream()
+                            .filter(read -> read.refCnt() > 0)
+                            .mapToInt(ByteBuf::capacity)
+                            .sum())
+                    .isBetween(1, request.heldBytes());
+            request.releaseCopy();
+            assertThat(reads).allMatch(read -> read.refCnt() == 0);
+        }
+    }
+
+    private static ByteBuf repeat(RelayedRequest request) {
+        var received = Unpooled.buffer();
+        request.onDirectorLost();
+        request.sendTo(
+                new BodySink() {
+                    @Override
+                    public void write(ByteBuf in, int count) {
+                        received.writeBytes(in, count);
+                    }
+
+                    @Override
+                    public void end(byte[] trailer) {}
+                },
+                true);
+        return received;
     }
 
     private static boolean isKept(RelayedRequest request) {

@@ -1,0 +1,92 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.relay.http.message.BodySink;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// The bytes of a request's body that may have to be sent once more. *Confined to one event loop.*
+final class HeldBody {
+
+    /// A body of up to this size is short, and needs no budget.
+    static final int SHORT_BYTES = 64 * 1024;
+
+    /// Fewer bytes are not worth a piece of their own.
+    private static final int PIECE_BYTES_MIN = 4 * 1024;
+
+    private final ByteBufAllocator allocator;
+    private final ArrayList<ByteBuf> pieces = new ArrayList<>(1);
+
+    /// The last piece, if it is a copy.
+    private @Nullable ByteBuf openCopy;
+
+    private @Nullable ByteBuf lastShared;
+    private int bytes;
+    private int memoryBytes;
+
+    HeldBody(ByteBufAllocator allocator) {
+        this.allocator = allocator;
+    }
+
+    int bytes() {
+        return bytes;
+    }
+
+    /// Includes the whole of each buffer that it shares.
+    int memoryBytes() {
+        return memoryBytes;
+    }
+
+    /// Whether [#share] pays: the body has filled at least half of its memory so far. Its start is always copied, so
+    /// that a short body never keeps a large buffer.
+    boolean mayShare(ByteBuf in, int count) {
+        return count >= PIECE_BYTES_MIN
+                && bytes + count > SHORT_BYTES
+                && in.unwrap() == null
+                && (isLastShared(in) || memoryBytes <= 2 * bytes);
+    }
+
+    /// What [#share] would add to [#memoryBytes].
+    int costOfSharing(ByteBuf in) {
+        return isLastShared(in) ? 0 : in.capacity();
+    }
+
+    /// Adds `count` bytes of `in`, which stay unread, by keeping that buffer.
+    void share(ByteBuf in, int count) {
+        pieces.add(in.retainedSlice(in.readerIndex(), count));
+        bytes += count;
+        memoryBytes += costOfSharing(in);
+        lastShared = in;
+        openCopy = null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // `equals` compares the bytes
+    private boolean isLastShared(ByteBuf in) {
+        return in == lastShared;
+    }
+
+    /// Adds `count` bytes of `in`, which stay unread.
+    void copy(ByteBuf in, int count) {
+        if (openCopy == null || openCopy.readableBytes() + count > PIECE_BYTES_MIN) {
+            openCopy = allocator.directBuffer(count);
+            pieces.add(openCopy);
+        }
+        openCopy.writeBytes(in, in.readerIndex(), count);
+        bytes += count;
+        memoryBytes += count;
+    }
+
+    void writeTo(BodySink sink) {
+        // A write may end the exchange, which empties the list.
+        for (int i = 0; i < pieces.size(); i++) {
+            var piece = pieces.get(i);
+            sink.write(piece.duplicate(), piece.readableBytes());
+        }
+    }
+
+    void release() {
+        pieces.forEach(ByteBuf::release);
+        pieces.clear();
+    }
+}
