@@ -12,6 +12,7 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Shuts a gateway down without losing requests: it is no longer ready, its responses close their
@@ -24,6 +25,10 @@ final class GracefulShutdown {
 
     /// A connection that was just accepted looks idle, and is not closed within this time.
     private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
+
+    private static final int RECONNECTS_AT_ONCE = 16;
+    private static final long RECONNECT_MILLIS = 30;
+    private static final long SPREAD_MILLIS_MAX = 3000;
 
     private final GatewayProcessSettings settings;
     private final DataPlane dataPlane;
@@ -68,12 +73,24 @@ final class GracefulShutdown {
     /// @param meanwhile runs as soon as nothing is accepted any more
     void giveWay(Runnable meanwhile) {
         replaced = true;
+        var spread = reconnectTime();
         lostBefore = LostMessages.read(meters);
         sockets.stopAccepting();
         listeners.stopListening();
-        dataPlane.beginShutdown();
+
+        dataPlane.beginShutdown(spread);
         meanwhile.run();
-        pause(FIRST_REQUEST_TIME);
+        pause(spread.plus(FIRST_REQUEST_TIME));
+    }
+
+    /// The successor would keep requests waiting if it got the handshakes of all busy connections at once.
+    private Duration reconnectTime() {
+        int connections = dataPlane
+                .downstreamConnections()
+                .completeOnTimeout(0, 1, TimeUnit.SECONDS)
+                .join();
+        return Duration.ofMillis(
+                Math.clamp((connections - RECONNECTS_AT_ONCE) * RECONNECT_MILLIS, 0, SPREAD_MILLIS_MAX));
     }
 
     /// Runs all steps; returns after the last one.
@@ -82,7 +99,7 @@ final class GracefulShutdown {
         if (!replaced) {
             lostBefore = LostMessages.read(meters);
         }
-        dataPlane.beginShutdown();
+        dataPlane.beginShutdown(Duration.ZERO);
         LOG.log(
                 System.Logger.Level.INFO,
                 replaced

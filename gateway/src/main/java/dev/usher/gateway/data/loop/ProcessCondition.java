@@ -10,6 +10,7 @@ import dev.usher.gateway.data.limit.TokenByteLimiter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// What all event loops must know of the process: whether memory is short, whether it is overloaded, and whether it
@@ -18,17 +19,23 @@ public final class ProcessCondition {
 
     private static final Logger LOG = System.getLogger(ProcessCondition.class.getName());
 
+    private static final int TURNS = 1024;
+
     public final BufferMemoryMonitor memory;
     public final OverloadGuard overload;
     public final TokenByteLimiter tokenBytes;
     private final LogThrottle internalErrors;
+    private final Ticker ticker;
     private volatile boolean shuttingDown;
+    private volatile long keptUntilNanos;
+    private volatile long keptNanos;
 
     public ProcessCondition(DataPlaneOptions options, long bufferBytes, Ticker ticker) {
         this.memory = new BufferMemoryMonitor(bufferBytes, ticker);
         this.overload = new OverloadGuard(
                 options.loadShedding(), options.heapExceedsPercent(), new SecureRandom(), new ThreadCpuClock()::nanos);
         this.tokenBytes = new TokenByteLimiter(ticker.nanos());
+        this.ticker = ticker;
         this.internalErrors = new LogThrottle(ticker);
     }
 
@@ -39,8 +46,17 @@ public final class ProcessCondition {
                 : overload.isShedding() ? overload.reason() : null;
     }
 
-    public void beginShutdown() {
+    /// @param spread within this time, one connection after the other begins to be closed after its response
+    public void beginShutdown(Duration spread) {
+        keptNanos = spread.toNanos();
+        keptUntilNanos = ticker.nanos() + keptNanos;
         shuttingDown = true;
+    }
+
+    /// Whether the shutdown has reached this connection.
+    public boolean closes(Object connection) {
+        return shuttingDown
+                && keptUntilNanos - ticker.nanos() <= keptNanos * (System.identityHashCode(connection) % TURNS) / TURNS;
     }
 
     public boolean shuttingDown() {

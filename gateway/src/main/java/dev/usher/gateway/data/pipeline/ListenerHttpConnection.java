@@ -63,7 +63,7 @@ final class ListenerHttpConnection implements AcceptedConnection {
 
     @Override
     public boolean closesAfterResponse() {
-        return condition.shuttingDown() || isOutdated();
+        return condition.closes(this) || isOutdated();
     }
 
     @Override

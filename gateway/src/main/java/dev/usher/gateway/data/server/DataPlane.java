@@ -223,10 +223,10 @@ public final class DataPlane {
         loops.execute(state -> state.closeIdle(director));
     }
 
-    /// From now on every connection is closed after its current response. New connections are accepted
-    /// until the listeners are closed.
-    public void beginShutdown() {
-        condition.beginShutdown();
+    /// Every connection is closed after its response: the first ones from now on, and all after `spread`. New
+    /// connections are accepted until the listeners are closed.
+    public void beginShutdown(Duration spread) {
+        condition.beginShutdown(spread);
     }
 
     /// Closes downstream connections that have no request in flight, WebSockets, and those of syslog.

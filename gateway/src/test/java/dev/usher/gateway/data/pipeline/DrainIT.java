@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.testkit.ConnectionFaults;
@@ -88,6 +89,29 @@ class DrainIT {
     }
 
     @Test
+    void aSpreadShutdownSendsConnectionsAwayOneAfterTheOther() throws Exception {
+        var ticker = new FakeTicker();
+        try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
+                .ticker(ticker)
+                .start()) {
+            gateway.dataPlane().beginShutdown(Duration.ofSeconds(2));
+            var closed = new int[3];
+            for (int second = 0; second < closed.length; second++) {
+                for (int i = 0; i < 40; i++) {
+                    try (var client = RawClient.connect(gateway.port())) {
+                        closed[second] += "close".equals(client.post("/", "x").field("connection")) ? 1 : 0;
+                    }
+                }
+                ticker.advance(Duration.ofSeconds(1));
+            }
+
+            assertThat(closed[0]).isZero();
+            assertThat(closed[1]).isBetween(1, 39);
+            assertThat(closed[2]).isEqualTo(40);
+        }
+    }
+
+    @Test
     void duringShutdownExchangesFinishAndConnectionsClose() throws Exception {
         var stuck = StubDirector.answeringAfter(release, "one");
         try (var gateway = TestGatewayOptions.with(stuck).start();
@@ -98,7 +122,7 @@ class DrainIT {
             ConnectionFaults.await(
                     "both clients are connected",
                     () -> gateway.dataPlane().downstreamConnections().join() == 2);
-            gateway.dataPlane().beginShutdown();
+            gateway.dataPlane().beginShutdown(Duration.ZERO);
             gateway.dataPlane().closeIdleDownstream();
             assertThat(idle.ended()).isTrue();
             release.countDown();

@@ -17,6 +17,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -231,7 +232,7 @@ class Http2IT {
             client.request(1, "GET", "/", true);
             ConnectionFaults.await(
                     "the request arrived", () -> !director.received().isEmpty());
-            gateway.dataPlane().beginShutdown();
+            gateway.dataPlane().beginShutdown(Duration.ZERO);
             gateway.dataPlane().closeIdleDownstream();
             client.awaitFrame(Http2FrameTypes.GO_AWAY);
             var ping = client.awaitFrame(Http2FrameTypes.PING);
