@@ -39,6 +39,7 @@ final class GracefulShutdown {
     private volatile LostMessages lostBefore = new LostMessages(Map.of());
     private volatile boolean hasBegun;
     private volatile boolean replaced;
+    private volatile Duration spread = Duration.ZERO;
 
     GracefulShutdown(StartupContext context, DataPlane dataPlane, DataPlaneListeners listeners, GatewayMeters meters) {
         this.settings = context.configuration().gateway();
@@ -73,21 +74,23 @@ final class GracefulShutdown {
     /// @param meanwhile runs as soon as nothing is accepted any more
     void giveWay(Runnable meanwhile) {
         replaced = true;
-        var spread = reconnectTime();
+
         lostBefore = LostMessages.read(meters);
         sockets.stopAccepting();
         listeners.stopListening();
 
+        spread = reconnectTime();
         dataPlane.beginShutdown(spread);
         meanwhile.run();
-        pause(spread.plus(FIRST_REQUEST_TIME));
+        pause(FIRST_REQUEST_TIME);
     }
 
     /// The successor would keep requests waiting if it got the handshakes of all busy connections at once.
     private Duration reconnectTime() {
         int connections = dataPlane
                 .downstreamConnections()
-                .completeOnTimeout(0, 1, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.SECONDS)
+                .exceptionally(_ -> Integer.MAX_VALUE)
                 .join();
         return Duration.ofMillis(
                 Math.clamp((connections - RECONNECTS_AT_ONCE) * RECONNECT_MILLIS, 0, SPREAD_MILLIS_MAX));
@@ -98,15 +101,15 @@ final class GracefulShutdown {
         hasBegun = true;
         if (!replaced) {
             lostBefore = LostMessages.read(meters);
+            dataPlane.beginShutdown(Duration.ZERO);
         }
-        dataPlane.beginShutdown(Duration.ZERO);
         LOG.log(
                 System.Logger.Level.INFO,
                 replaced
                         ? "shutting down: replaced, waiting {0} for open connections to send their last request"
                         : "shutting down: not ready, waiting {0} for load balancers to notice",
-                DurationAndSizeFormat.format(settings.notReadyPeriod()));
-        pause(settings.notReadyPeriod());
+                DurationAndSizeFormat.format(settings.notReadyPeriod().plus(spread)));
+        pause(settings.notReadyPeriod().plus(spread));
         listeners.stopListening();
         if (!replaced) {
             awaitFirstRequests();

@@ -53,6 +53,11 @@ public final class ProcessCondition {
         shuttingDown = true;
     }
 
+    /// Whether connections take turns, which they do only for a successor.
+    public boolean spreadsShutdown() {
+        return keptNanos > 0;
+    }
+
     /// Whether the shutdown has reached this connection.
     public boolean closes(Object connection) {
         return shuttingDown

@@ -67,6 +67,11 @@ final class ListenerHttpConnection implements AcceptedConnection {
     }
 
     @Override
+    public boolean movesToSuccessor() {
+        return condition.spreadsShutdown() && condition.closes(this);
+    }
+
+    @Override
     public @Nullable RejectionCause tryAddRequest() {
         return listener.limiter.tryAdd(connection.client());
     }

@@ -7,8 +7,10 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,22 @@ class DrainIT {
             assertThat(closed[0]).isZero();
             assertThat(closed[1]).isBetween(1, 39);
             assertThat(closed[2]).isEqualTo(40);
+        }
+    }
+
+    @Test
+    void aBusyHttp2ConnectionGetsGoAwayInItsTurnAndFinishesItsRequest() throws Exception {
+        var stuck = StubDirector.answeringAfter(release, "one");
+        try (var gateway = TestGatewayOptions.with(stuck).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "GET", "/", true);
+            ConnectionFaults.await("the request arrived", () -> stuck.received().size() == 1);
+
+            gateway.dataPlane().beginShutdown(Duration.ofMillis(1));
+
+            assertThat(client.awaitFrame(Http2FrameTypes.GO_AWAY).errorCode()).isZero();
+            release.countDown();
+            assertThat(client.response(1).status()).isEqualTo("200");
         }
     }
 

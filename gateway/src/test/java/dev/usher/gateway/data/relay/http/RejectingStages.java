@@ -120,6 +120,11 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     public void onDisconnected() {}
 
     @Override
+    public boolean movesToSuccessor() {
+        return false;
+    }
+
+    @Override
     public boolean closesAfterResponse() {
         return false;
     }

@@ -19,6 +19,9 @@ public interface AcceptedConnection {
     /// Whether the connection is outdated, or the gateway is shutting down.
     boolean closesAfterResponse();
 
+    /// Whether it is this connection's turn to move to the process that has taken over.
+    boolean movesToSuccessor();
+
     /// Counts one more request at the same time on this connection against the limits for connections.
     ///
     /// @return null, or which limit is reached

@@ -26,7 +26,7 @@ public final class BodyCopyBudget {
 
     /// Whether bodies may take more than their size, to save the time for a copy.
     boolean isMostlyFree() {
-        return usedBytes.get() < bytesMax / 4;
+        return usedBytes.get() < bytesMax / 8;
     }
 
     void release(int bytes) {

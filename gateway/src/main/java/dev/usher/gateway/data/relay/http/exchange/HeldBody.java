@@ -4,6 +4,7 @@ import dev.usher.gateway.data.relay.http.message.BodySink;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of a request's body that may have to be sent once more. *Confined to one event loop.*
@@ -43,13 +44,12 @@ final class HeldBody {
     boolean mayShare(ByteBuf in, int count) {
         return count >= PIECE_BYTES_MIN
                 && bytes + count > SHORT_BYTES
-                && in.unwrap() == null
                 && (isLastShared(in) || memoryBytes <= 2 * bytes);
     }
 
     /// What [#share] would add to [#memoryBytes].
     int costOfSharing(ByteBuf in) {
-        return isLastShared(in) ? 0 : in.capacity();
+        return isLastShared(in) ? 0 : whole(in).capacity();
     }
 
     /// Adds `count` bytes of `in`, which stay unread, by keeping that buffer.
@@ -57,13 +57,17 @@ final class HeldBody {
         pieces.add(in.retainedSlice(in.readerIndex(), count));
         bytes += count;
         memoryBytes += costOfSharing(in);
-        lastShared = in;
+        lastShared = whole(in);
         openCopy = null;
     }
 
     @SuppressWarnings("ReferenceEquality") // `equals` compares the bytes
     private boolean isLastShared(ByteBuf in) {
-        return in == lastShared;
+        return whole(in) == lastShared;
+    }
+
+    private static ByteBuf whole(ByteBuf in) {
+        return Objects.requireNonNullElse(in.unwrap(), in);
     }
 
     /// Adds `count` bytes of `in`, which stay unread.

@@ -400,7 +400,8 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             }
             return;
         }
-        if (context.stages().connection().isOutdated()) {
+        var accepted = context.stages().connection();
+        if (accepted.isOutdated() || accepted.movesToSuccessor()) {
             closeWhenIdle();
         }
         if (goAwayNanos != 0 && now - goAwayNanos >= GOAWAY_NANOS) {
