@@ -8,9 +8,9 @@ import java.util.List;
 
 /// Counts the bytes of one connection that wait for slow receivers. Above a limit a client's connection is not read.
 ///
-/// That also stops its other streams, and a Director with few workers may wait for just those before it reads on. So
-/// the limit grows for a connection with several streams, and in the end waiting requests are refused. *Confined to
-/// one event loop.*
+/// That also stops its other streams, and a Director with few workers may wait for just those before it reads on. It
+/// also hides the windows that responses wait for, and a Director that cannot write may not read either. So the limit
+/// grows for such a connection, and in the end waiting requests are refused. *Confined to one event loop.*
 final class HeldRequestBytes {
 
     private static final int FACTOR_MAX = 8;
@@ -49,14 +49,20 @@ final class HeldRequestBytes {
     /// To be called with each check of timeouts.
     ///
     /// @return the streams to refuse: the newer half of those that wait, once nothing has moved for some time
-    List<Http2Stream> resolveStall(Collection<Http2Stream> streams, long nowNanos) {
+    List<Http2Stream> resolveStall(Collection<Http2Stream> streams, int streamWindow, long nowNanos) {
         if (bytes <= loop.heldBytesMax) {
             factor = 1;
         }
-        if (fits() || streams.stream().filter(stream -> !stream.awaitsUpgrade()).count() < 2) {
+        if (fits()) {
             return List.of();
         }
-        factor = Math.min(2 * factor, FACTOR_MAX);
+        boolean awaitsWindow = streams.stream().anyMatch(stream -> !stream.isWritable());
+        if (!awaitsWindow
+                && streams.stream().filter(stream -> !stream.awaitsUpgrade()).count() < 2) {
+            return List.of();
+        }
+        int forOneWindow = awaitsWindow ? Math.ceilDiv(streamWindow, loop.heldBytesMax) : 1;
+        factor = Math.min(2 * factor, Math.max(FACTOR_MAX, forOneWindow));
         if (fits()
                 || nowNanos - lastChangeNanos < STALL_NANOS
                 || streams.stream().noneMatch(HeldRequestBytes::needsReading)) {

@@ -234,6 +234,13 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         }
     }
 
+    /// Gives way to the other streams, unless its response has begun and can go on.
+    void onStall() {
+        if (exchange != null && (!exchange.responseStarted() || !isWritable())) {
+            exchange.reject(RejectionCause.OVERLOADED, "too many bytes of this connection wait for slow Directors");
+        }
+    }
+
     @Override
     boolean awaitsUpgrade() {
         return earlyFrames != null;

@@ -177,7 +177,7 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
             } catch (Http2Exception.StreamException error) {
                 onStreamError(error.streamId(), error.error(), String.valueOf(error.getMessage()));
             } catch (Http2Exception error) {
-                closeWithError(error.error(), String.valueOf(error.getMessage()));
+                onConnectionError(error.error(), String.valueOf(error.getMessage()));
             }
         }
         in.skipBytes(in.readableBytes());
@@ -190,6 +190,11 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
             remove(stream);
             stream.onPeerError(problem);
         }
+    }
+
+    /// Called when the peer has broken a rule that concerns all streams.
+    void onConnectionError(Http2Error error, String problem) {
+        closeWithError(error, problem);
     }
 
     /// Ends the connection and all its streams.

@@ -283,6 +283,17 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         return false;
     }
 
+    @Override
+    void onConnectionError(Http2Error error, String problem) {
+        for (var stream : List.copyOf(streams.values())) {
+            // A WebSocket first delivers what it has read.
+            if (((Http2ClientStream) stream).exchange() instanceof HttpExchange) {
+                protectOthers(stream, () -> stream.onPeerError(problem));
+            }
+        }
+        super.onConnectionError(error, problem);
+    }
+
     /// A client that makes us reset its streams (CVE-2025-8671) is limited like one that resets them itself.
     @Override
     void onStreamError(int streamId, Http2Error error, String problem) {
@@ -304,7 +315,10 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
         }
         countIfClosed(streamId);
-        super.onReset(streamId, error);
+        // gRPC's C core cancels a call that waits behind others without having opened its stream.
+        if (lastPeerStream == 0 || streamId <= lastPeerStream || streamId % 2 == 0) {
+            super.onReset(streamId, error);
+        }
     }
 
     @Override
@@ -410,10 +424,8 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         for (var stream : List.copyOf(streams.values())) {
             ((Http2ClientStream) stream).checkTimeout(now, memoryShort);
         }
-        for (var stream : held.resolveStall(streams.values(), now)) {
-            if (((Http2ClientStream) stream).exchange() instanceof HttpExchange request && !request.responseStarted()) {
-                request.reject(RejectionCause.OVERLOADED, "too many bytes of this connection wait for slow Directors");
-            }
+        for (var stream : held.resolveStall(streams.values(), flow.streamWindow(), now)) {
+            ((Http2ClientStream) stream).onStall();
         }
         uncountRequests(Math.max(1, streams.size()));
         pauseOrResumeReading();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.HttpRelay;
 import dev.usher.gateway.data.relay.http.RejectingStages;
 import dev.usher.gateway.data.relay.http.TestRelays;
@@ -45,7 +46,7 @@ class Http2DownstreamHandlerTest {
 
         @Override
         public void connectUpstream(HttpExchange exchange) {
-            if (exchange.requestHead().isWebSocketUpgrade()) {
+            if (!exchange.requestHead().methodIs("HEAD")) {
                 connecting.add(exchange);
             } else {
                 super.connectUpstream(exchange);
@@ -183,6 +184,65 @@ class Http2DownstreamHandlerTest {
 
         passSeconds(1);
         assertThat(connection.isOpen()).isFalse();
+    }
+
+    /// A Director that answers while it reads goes on only when the client has opened its window.
+    @Test
+    void aSingleStreamIsReadUpToTheWindowUpdateThatItsResponseWaitsFor() {
+        blockInBothDirections();
+
+        for (int i = 0; i < 3; i++) {
+            relay.clients.checkTimeouts(false, 512 << 10);
+        }
+
+        assertThat(connection.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void withoutMemoryForThatTheStreamEndsWithACause() {
+        var exchange = blockInBothDirections();
+
+        ticker.advance(Duration.ofSeconds(5));
+        relay.clients.checkTimeouts(false, 256 << 10);
+
+        assertThat(exchange.summary().cause()).isEqualTo(RejectionCause.OVERLOADED);
+    }
+
+    /// gRPC's C core does that for a call that is cancelled while it waits behind others.
+    @Test
+    void aStreamMayBeCancelledBeforeItsHeaders() {
+        authorise();
+
+        connection.writeInbound(frame(Http2FrameTypes.RST_STREAM, 0, 7, new byte[] {0, 0, 0, 8}));
+
+        assertThat(connection.isOpen()).isTrue();
+    }
+
+    @Test
+    void aBrokenRuleIsRecordedForTheRequestsThatItEnds() {
+        var exchange = startUpload();
+
+        connection.writeInbound(frame(Http2FrameTypes.DATA, 0, 9, new byte[1]));
+
+        assertThat(exchange.summary().cause()).isEqualTo(RejectionCause.BAD_REQUEST);
+        assertThat(exchange.summary().detail()).isEqualTo("frame on a stream that was not opened");
+    }
+
+    private HttpExchange blockInBothDirections() {
+        var exchange = startUpload();
+        exchange.client().write(Unpooled.wrappedBuffer(new byte[100_000]), 100_000);
+        for (int i = 0; i < 64; i++) {
+            connection.writeInbound(frame(Http2FrameTypes.DATA, 0, 1, new byte[16_384]));
+        }
+        assertThat(connection.config().isAutoRead()).isFalse();
+        return exchange;
+    }
+
+    private HttpExchange startUpload() {
+        stages.authorises = true;
+        var block = RawHttp2Connection.encode(":method: POST", ":scheme: http", ":path: /", ":authority: a");
+        connection.writeInbound(frame(Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, 1, block));
+        return connecting.getFirst();
     }
 
     private void authorise() {
