@@ -60,8 +60,9 @@ final class SizingSection {
                 var large = testbed.agents(gateway, Workload.http1(Transport.TLS, 1024, 100))) {
             var before = trimmedKib();
             idle.connect();
-            var connection = new SizingModel.Cost(
-                    Math.max(0, idleMicros() - process.micros()) / count, Math.max(0, residentKib() - before) / count);
+            var connectedKib = Math.max(0, residentKib() - before);
+            var connection =
+                    new SizingModel.Cost(Math.max(0, idleMicros() - process.micros()) / count, connectedKib / count);
             var model = new SizingModel(
                     process,
                     connection,
