@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 /// @param folder for its files
 public record LeanCacheTraining(Path folder) implements Callable<Integer> {
 
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final int ATTEMPTS_MAX = 200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
@@ -39,7 +40,7 @@ public record LeanCacheTraining(Path folder) implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+        try (var free = new ServerSocket(0, 1, LOOPBACK)) {
             port = free.getLocalPort();
         }
         var file = Files.writeString(
@@ -55,7 +56,7 @@ public record LeanCacheTraining(Path folder) implements Callable<Integer> {
 
     /// The classes of an HTTP client would get into the cache.
     private static boolean answers(int port, String path) {
-        try (var socket = new Socket("127.0.0.1", port)) {
+        try (var socket = new Socket(LOOPBACK, port)) {
             socket.setSoTimeout(10_000);
             var request = "GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
