@@ -21,30 +21,13 @@ public record LeanCacheTraining(Path folder) implements Callable<Integer> {
     private static final int ATTEMPTS_MAX = 200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
-    /// Its only Director is its own admin address.
-    private static final String CONFIGURATION = """
-            version: 1
-            gateway: {name: lean, warm_up: false, shutdown: {ready_delay: 0s}}
-            admin: {address: "127.0.0.1:%1$s"}
-            listeners:
-              - name: agents
-                address: 127.0.0.1:0
-                target: {cluster: main, service: http}
-            clusters:
-              - name: main
-                type: pool
-                directors: [{name: self, address: 127.0.0.1, services: {http: %1$s}}]
-                health: {check: http, service: http, path: /livez}
-            """;
-
     @Override
     public Integer call() throws Exception {
         int port;
         try (var free = new ServerSocket(0, 1, LOOPBACK)) {
             port = free.getLocalPort();
         }
-        var file = Files.writeString(
-                Files.createDirectories(folder).resolve("gateway.yaml"), CONFIGURATION.formatted(port));
+        var file = Files.writeString(Files.createDirectories(folder).resolve("gateway.yaml"), configuration(port));
         Thread.ofPlatform().daemon().start(() -> Usher.main(new String[] {"gateway", file.toString()}));
         for (int attempt = 0; attempt < ATTEMPTS_MAX && !answers(port, "/readyz"); attempt++) {
             Thread.sleep(ATTEMPT_PAUSE);
@@ -52,6 +35,24 @@ public record LeanCacheTraining(Path folder) implements Callable<Integer> {
         // The gateway's periodic tasks run meanwhile.
         ServiceCacheTraining.relayTraffic(folder);
         return answers(port, "/metrics") ? 0 : 1;
+    }
+
+    /// Its only Director is its own admin address.
+    private static String configuration(int port) {
+        return """
+                version: 1
+                gateway: {name: lean, warm_up: false, shutdown: {ready_delay: 0s}}
+                admin: {address: "127.0.0.1:%1$s"}
+                listeners:
+                  - name: agents
+                    address: 127.0.0.1:0
+                    target: {cluster: main, service: http}
+                clusters:
+                  - name: main
+                    type: pool
+                    directors: [{name: self, address: 127.0.0.1, services: {http: %1$s}}]
+                    health: {check: http, service: http, path: /livez}
+                """.formatted(port);
     }
 
     /// The classes of an HTTP client would get into the cache.
