@@ -99,6 +99,20 @@ class CopyIT {
     }
 
     @Test
+    void theCopyOfATraceGetsNoSecret() throws IOException {
+        try (var a = StubDirector.answering("a");
+                var b = StubDirector.answering("b");
+                var gateway = start(options("", ""), a.port(), b.port());
+                var client = RawClient.connect(gateway.port())) {
+            client.send("TRACE / HTTP/1.1\r\nHost: h\r\nX-Trial: forged\r\n\r\n")
+                    .reply();
+
+            await(gateway, "copied", 1);
+            assertThat(b.received().toString()).contains("TRACE /").doesNotContain("X-Trial");
+        }
+    }
+
+    @Test
     void aGrpcCallIsCopiedAfterItsAnswerAndARefusalOfTheCopyIsOnlyCounted() throws IOException {
         time.setSpeed(0);
         var grpc = "content-type: application/grpc";

@@ -178,6 +178,55 @@ class IdentityHeadersIT {
     }
 
     @Test
+    void aRequestThatMayBeEchoedGetsNoSecretAndNoTenantByHttp1() throws IOException {
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
+                var client = RawClient.connect(gateway.port())) {
+            var rest = "\r\nHost: a\r\nX-API-Key: key-a\r\nAuthorization: forged\r\n" + FORGED + "\r\n";
+            for (var start : List.of(
+                    "TRACE / HTTP/1.1",
+                    "trace / HTTP/1.1",
+                    "TRACK / HTTP/1.1",
+                    "tRacK http://a/ HTTP/1.1",
+                    "POST / HTTP/1.1\r\nX-HTTP-Method-Override: TRACE",
+                    "POST / HTTP/1.1\r\nX-HTTP-Method: PUT\r\nx_http_method: track, PUT",
+                    "GET / HTTP/1.1\r\nX-Method-Override: Trace")) {
+                client.send(start + rest).reply();
+                assertThat(director.received().getLast().toString())
+                        .as(start)
+                        .doesNotContain("Bearer own", "acme", "forged", "key-a");
+
+                client.send("POST /trace HTTP/1.1\r\nX-Signal: trace" + rest).reply();
+                assertIdentity(director.received().getLast());
+            }
+        }
+    }
+
+    @Test
+    void norByHttp2BetweenRepeatedHeads() throws IOException {
+        var fields = Stream.concat(Stream.of("x-api-key: key-a"), Stream.of(FORGED_HTTP2))
+                .toArray(String[]::new);
+        try (var listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+                var gateway = start(listener.getLocalPort(), ServiceSettings.Protocol.H2C);
+                var client = RawHttp2Connection.connect(gateway.port());
+                var director = connectThrough(client, listener)) {
+            int id = 3;
+            for (var method : List.of("GET", "TRACE", "GET", "track", "GET")) {
+                for (int i = 0; i < 4; i++, id += 2) {
+                    client.request(id, method, "/", true, fields);
+                    var head = director.nextRequest();
+
+                    var seen = director.decode(head);
+                    assertThat(seen.get("authorization") + " " + seen.get("x-scope-orgid"))
+                            .isEqualTo(method.equals("GET") ? "Bearer own acme" : "null null");
+                    director.respond(head.streamId(), 200, true);
+                    client.response(id);
+                }
+            }
+        }
+    }
+
+    @Test
     void aTokenWithoutTheAttributeIsRefused() throws IOException {
         try (var director = StubDirector.answering("d");
                 var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);

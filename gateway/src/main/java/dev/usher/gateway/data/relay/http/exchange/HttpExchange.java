@@ -135,7 +135,7 @@ public final class HttpExchange extends RelayedExchange {
         slot = taken;
         summary.director = taken.director();
         summary.connectedNanos = now();
-        request.head().identity = context.identities().of(authenticated());
+        request.head().identity = context.identities().of(authenticated(), request.head());
         stream.startRequest(this, request.head(), request.heldBytes() == 0 ? bodyBytesHere : request.heldBytes());
         request.sendTo(stream, stream.reportsUnprocessed());
         client.onDirectorConnected(stream.isWritable());

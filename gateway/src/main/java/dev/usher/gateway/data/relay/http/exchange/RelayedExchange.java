@@ -251,7 +251,7 @@ public abstract class RelayedExchange {
     private boolean hasOutdatedHeaders() {
         return !request.head()
                 .identity
-                .hasSameServiceHeaders(context.identities().of(authenticated()));
+                .hasSameServiceHeaders(context.identities().of(authenticated(), request.head()));
     }
 
     /// Ends a live exchange early. If its Director is lost, another one may get the request.

@@ -11,13 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// The fields that tell a Director who sent a request: the token's name, and the headers that the service sets. They
 /// replace those of the client, in the head and in the trailer. *Immutable.*
 public final class IdentityFields {
-    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, false);
+    static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, false, false);
+
+    /// The folded names of the fields whose value some servers take as the method.
+    private static final String[] METHOD_OVERRIDES = {"x-http-method-override", "x-http-method", "x-method-override"};
 
     private final ServiceHeaders headers;
     private final @Nullable Token token;
 
     /// Anybody can send a request whose token is waived, so it is lent no secret.
     private final boolean waived;
+
+    /// The Director may return the request's fields to the client, so it gets none of the service's headers.
+    private final boolean echoed;
 
     /// The service's lines, and then the one with the token's name.
     private final byte[] lines;
@@ -29,23 +35,29 @@ public final class IdentityFields {
         private IdentityFields last = NONE;
 
         @SuppressWarnings("ReferenceEquality") // Both are immutable, so a change makes new objects.
-        public IdentityFields of(AuthenticatedExchange exchange) {
+        public IdentityFields of(AuthenticatedExchange exchange, HttpHead head) {
             var headers = exchange.routed().headers();
             boolean waived = exchange.routed().tokenWaived();
-            if (last.waived != waived || last.headers != headers || last.token != exchange.token()) {
-                last = new IdentityFields(headers, exchange.token(), waived);
+            boolean echoed = !headers.replaced().isEmpty() && asksForEcho(head);
+            if (last.waived != waived
+                    || last.echoed != echoed
+                    || last.headers != headers
+                    || last.token != exchange.token()) {
+                last = new IdentityFields(headers, exchange.token(), waived, echoed);
             }
             return last;
         }
     }
 
-    private IdentityFields(ServiceHeaders headers, @Nullable Token token, boolean waived) {
+    private IdentityFields(ServiceHeaders headers, @Nullable Token token, boolean waived, boolean echoed) {
         this.headers = headers;
         this.token = token;
         this.waived = waived;
+        this.echoed = echoed;
         var text = new StringBuilder(256);
-        headers.forEachFixed(waived, (name, value) -> append(text, name, value));
-        for (var each : headers.fromAttributes()) {
+        var written = echoed ? ServiceHeaders.NONE : headers;
+        written.forEachFixed(waived, (name, value) -> append(text, name, value));
+        for (var each : written.fromAttributes()) {
             append(
                     text,
                     each.header(),
@@ -54,6 +66,33 @@ public final class IdentityFields {
         this.serviceBytes = text.length();
         append(text, "X-Usher-Token-Name", token == null ? null : token.name().value());
         this.lines = HttpCharacters.bytes(text.toString());
+    }
+
+    private static boolean asksForEcho(HttpHead head) {
+        if (isEchoMethod(head.bytes, head.methodStart, head.methodEnd)) {
+            return true;
+        }
+        for (int i = 0; i < head.fieldCount; i++) {
+            if (isEchoMethod(head.bytes, head.valueStart[i], head.valueEnd[i]) && overridesMethod(head, i)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// TRACK is the TRACE of IIS. Some servers ignore a method's case, or what follows it in an overriding field.
+    private static boolean isEchoMethod(byte[] bytes, int start, int end) {
+        return HttpCharacters.startsWith(bytes, start, end, "trace")
+                || HttpCharacters.startsWith(bytes, start, end, "track");
+    }
+
+    private static boolean overridesMethod(HttpHead head, int i) {
+        for (var name : METHOD_OVERRIDES) {
+            if (HttpCharacters.isFoldedName(head.bytes, head.lineStart[i], head.nameEnd[i], name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void append(StringBuilder text, String name, @Nullable String value) {

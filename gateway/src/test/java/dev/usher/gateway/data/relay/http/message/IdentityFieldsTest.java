@@ -49,8 +49,22 @@ class IdentityFieldsTest {
         assertThat(lines(routed.toFallback(cluster("second"), HTTP))).isEqualTo("Key: second\r\nRegion: eu\r\n");
     }
 
+    @Test
+    void aTraceGetsNoHeaderOfAFallback() {
+        var routed = routed(cluster("first"), false).toFallback(cluster("second"), HTTP);
+
+        assertThat(lines(routed, "TRACE")).isEmpty();
+    }
+
     private String lines(RoutedExchange routed) {
-        var fields = cache.of(new AuthenticatedExchange(routed, null));
+        return lines(routed, "POST");
+    }
+
+    private String lines(RoutedExchange routed, String method) {
+        var head = new HttpHead(true);
+        var request = Unpooled.wrappedBuffer(HttpCharacters.bytes(method + " / HTTP/1.1\r\nHost: a\r\n\r\n"));
+        HttpHeadParser.parse(request, head, request.capacity());
+        var fields = cache.of(new AuthenticatedExchange(routed, null), head);
         var out = Unpooled.buffer()
                 .writeBytes(fields.withoutReplaced(HttpCharacters.bytes("key: x\r\ntenant: x\r\n"), null));
         fields.writeTo(out);
