@@ -98,6 +98,8 @@ admin:
     scopes: [groups]
     # Default: email.
     email_claim: email
+    # Admits users with email_verified: false. Default: false.
+    allow_unverified_email: false
     # Default: groups.
     groups_claim: groups
     # Who may log in. Required.
@@ -108,6 +110,8 @@ admin:
         permissions: [CLUSTER_READ, DIRECTOR_READ, DEVICE_READ]
     # PEM. The authorities to verify the provider with. Default: those that Java trusts.
     # ca: ${file:provider-ca.crt}
+    # The proxy through which the gateway reaches the provider. Default: none.
+    # proxy: http://proxy.example.com:3128
   # When login sessions end.
   sessions:
     # After this time without a request. Default: 30m.

@@ -56,7 +56,7 @@ final class OidcCodeFlow implements AutoCloseable {
     OidcCodeFlow(OidcSettings settings) {
         this.settings = settings;
         this.clientId = new ClientID(settings.clientId());
-        this.http = new OidcHttpClient(settings.authorities());
+        this.http = new OidcHttpClient(settings);
     }
 
     /// Where the browser logs in.

@@ -4,7 +4,7 @@ package dev.usher.gateway.control.authentication;
 public final class OidcException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-    private static final int MESSAGE_MAX = 500;
+    private static final int MESSAGE_MAX = 800;
 
     public enum Reason {
         NOT_CONFIGURED,

@@ -20,9 +20,11 @@ public record OidcSettings(
         URI redirectUrl,
         List<String> scopes,
         String emailClaim,
+        boolean allowUnverifiedEmail,
         String groupsClaim,
         List<GroupPermissions> groups,
-        @Nullable SecretText authorities) {
+        @Nullable SecretText authorities,
+        @Nullable SecretText proxy) {
 
     /// A session's cookie names its groups, and browsers limit its length.
     private static final int GROUPS_MAX = 200;
@@ -57,11 +59,17 @@ public record OidcSettings(
                     .doc("The console's page `/login` as browsers reach it, and as it is registered at the provider."),
             Keys.values("scopes", "a scope such as groups", OidcSettings::parseScope)
                     .doc("Scopes to ask for beside `openid` and `email`. Some providers need `groups` or `profile`."),
-            nonBlank("email_claim").orElse("email").doc("The claim with the e-mail address for the activity log."),
+            nonBlank("email_claim")
+                    .orElse("email")
+                    .doc("The claim that names the user in the activity log, such as `preferred_username`."),
+            Keys.bool("allow_unverified_email", false)
+                    .doc(
+                            "Admits users with `email_verified: false`. A user who can change their address at the provider"
+                                    + " can then appear under another person's address in the activity log."),
             nonBlank("groups_claim")
                     .orElse("groups")
                     .doc(
-                            "The claim with the user's groups. Dots lead into a nested claim, as in `realm_access.roles`."),
+                            "The claim with the user's groups, in the ID token or UserInfo. Dots lead into a nested claim."),
             Keys.list("groups", GroupPermissions.KEYS)
                     .required("a list of groups with name and permissions")
                     .check(OidcSettings::checkGroups)
@@ -69,7 +77,12 @@ public record OidcSettings(
             Keys.secret("ca", ConfigSection::optionalPem)
                     .in("authorities")
                     .check(TracingSettings::checkAuthorities)
-                    .doc("PEM. The authorities to verify the provider with, in place of those that Java trusts."));
+                    .doc("PEM. The authorities to verify the provider with, in place of those that Java trusts."),
+            Keys.secret("proxy")
+                    .check(OidcSettings::checkProxy)
+                    .doc(
+                            "The proxy through which the gateway reaches an `https://` provider, as"
+                                    + " `http://[USER:PASSWORD@]HOST:PORT`. `HTTPS_PROXY` counts only as `${env:HTTPS_PROXY}`."));
 
     public OidcSettings {
         scopes = List.copyOf(scopes);
@@ -113,6 +126,14 @@ public record OidcSettings(
             throw new IllegalArgumentException("not what the key expects");
         }
         return value;
+    }
+
+    private static void checkProxy(SecretText proxy, Values values) {
+        try {
+            ForwardProxy.parse(proxy);
+        } catch (IllegalArgumentException _) {
+            values.mistake("proxy", "(not shown) (expected: " + ForwardProxy.EXPECTED + ")");
+        }
     }
 
     private static void checkGroups(List<GroupPermissions> groups, Values values) {

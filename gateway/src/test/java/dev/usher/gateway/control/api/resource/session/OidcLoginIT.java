@@ -10,6 +10,8 @@ import dev.usher.gateway.control.authentication.OperatorAccounts;
 import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.core.config.process.OidcSettings;
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.testkit.TestCertificates;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -20,15 +22,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OidcLoginIT {
 
     private static final String GROUPS =
             "groups: [{name: readers, permissions: [DEVICE_READ]}, {name: admins, permissions: [CLUSTER_READ]}]";
 
-    private final StubOpenIdProvider provider = new StubOpenIdProvider();
+    private final StubOpenIdProvider provider = new StubOpenIdProvider(null);
     private final TestAdminServer server = new TestAdminServer();
 
     OidcLoginIT() throws Exception {
@@ -70,6 +74,65 @@ class OidcLoginIT {
         provider.claims = new JsonObject(claims);
 
         assertRefused(logIn(), reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"email_verified": false}                          | admin.oidc.allow_unverified_email
+            {"email_verified": "false"}                        | admin.oidc.allow_unverified_email
+            {"email": null, "upn": "ada"}                      | email_claim to one of upn, sub
+            {"email": "", "preferred_username": "ada"}         | email_claim to one of preferred_username, sub
+            {"groups": null, "_claim_names": {"groups": "s1"}} | overage
+            {"groups": null, "hasgroups": true}                | overage
+            {"groups": null}                                   | Add to ID token
+            {"groups": null, "roles": ["readers"]}             | groups_claim: roles
+            {"groups": ["/readers"]}                           | write /readers in place of readers
+            {"groups": ["/staff/readers"]}                     | write /staff/readers in place of readers
+            {"groups": ["/other"]}                             | [/other]
+            {"groups": "Readers"}                              | write Readers in place of readers
+            {"groups": ["CN=readers,DC=example"]}              | write CN=readers,DC=example in place of readers
+            """)
+    void aRefusalNamesItsRemedy(String claims, String remedy) throws Exception {
+        provider.claims = new JsonObject(claims);
+
+        assertRefused(logIn(), remedy);
+    }
+
+    @Test
+    void manyGroupsDoNotPushTheRemedyOutOfARefusal() throws Exception {
+        provider.claims = JsonObject.of(
+                "groups",
+                IntStream.range(0, 200)
+                        .mapToObj(i -> i == 199 ? "/readers" : "/team-" + i)
+                        .toList());
+
+        assertRefused(logIn(), "write /readers in place of readers");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            allow_unverified_email: true    | {"email_verified": false}                     | ada@example.com
+            email_claim: preferred_username | {"email": null, "preferred_username": "ada"}  | ada
+            email_claim: name               | {"email_verified": false, "name": "Ada King"} | Ada King
+            groups_claim: access.a.b.roles  | {"access": {"a.b": {"roles": ["readers"]}}}   | ada@example.com
+            """)
+    void aSettingAdmitsWhatAProviderSends(String setting, String claims, String user) throws Exception {
+        configure(server, GROUPS + ", " + setting);
+        provider.claims = new JsonObject(claims);
+
+        var cookie = logIn().headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
+
+        assertThat(new JsonObject(session(cookie)).getString("email")).isEqualTo(user);
+    }
+
+    @Test
+    void aUserNameIsPrintableAndNotThatOfTheGateway() throws Exception {
+        configure(server, GROUPS + ", email_claim: name");
+        for (var name : List.of("Usher", " ada", "ada\nbob", "a".repeat(321))) {
+            provider.claims = JsonObject.of("name", name);
+
+            assertRefused(logIn(), "expected: a user's name");
+        }
     }
 
     @Test
@@ -144,7 +207,62 @@ class OidcLoginIT {
                 .hasMessageContainingAll("issuer", "redirect_url", "client_id", "scopes", "groups");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http://127.0.0.1:PORT/            | CONNECT
+            127.0.0.1:PORT                    | CONNECT
+            HTTP://ada:p%40ss+@localhost:PORT | Proxy-Authorization: Basic YWRhOnBAc3Mr
+            """)
+    void theProviderIsReachedThroughTheProxy(String url, String sent, @TempDir Path folder) throws Exception {
+        var authority = new TestCertificates();
+        try (var secure = new StubOpenIdProvider(authority.serverContext(authority.issue(folder, "id", "127.0.0.1")));
+                var proxy = new StubConnectProxy(secure.address)) {
+            var keys = GROUPS + ", proxy: '" + url.replace("PORT", Integer.toString(proxy.port())) + "'";
+            configure(server, secure, keys);
+            assertThat(start(server).getString("detail")).contains("admin.oidc.ca");
+            configure(server, secure, keys + ", ca: " + Json.encode(authority.caPem()));
+            proxy.heads.clear();
+
+            assertThat(logIn().statusCode()).isEqualTo(201);
+            assertThat(proxy.heads).hasSize(4).allMatch(head -> head.contains(sent));
+            assertThat(secure.headerNames).doesNotContain("proxy-authorization");
+
+            proxy.status = 407;
+            assertThat(start(server).getString("detail")).contains("407", "admin.oidc.proxy");
+        }
+    }
+
+    @Test
+    void aProviderWithoutTlsIsNotReachedThroughTheProxy() throws Exception {
+        try (var proxy = new StubConnectProxy(provider.address)) {
+            configure(server, GROUPS + ", proxy: 'a:b@127.0.0.1:" + proxy.port() + "'");
+
+            assertThat(logIn().statusCode()).isEqualTo(201);
+            assertThat(proxy.heads).isEmpty();
+            assertThat(provider.headerNames).doesNotContain("proxy-authorization");
+        }
+    }
+
+    @Test
+    void aProviderThatCannotBeReachedBringsUpTheProxy() throws Exception {
+        provider.close();
+
+        assertThat(start(server).getString("detail")).contains("admin.oidc.proxy", "HTTPS_PROXY");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"socks5://a:secret@b:1", "https://a:secret@b:1", "a:secret@b:65536", "a:secret@b/x.pac"})
+    void aProxyThatCannotBeUsedIsRefusedWithoutItsPassword(String url) {
+        assertThatThrownBy(() -> configure(server, GROUPS + ", proxy: '" + url + "'"))
+                .hasMessageContaining("http://HOST:PORT")
+                .hasMessageNotContaining("secret");
+    }
+
     private void configure(TestAdminServer gateway, String more) {
+        configure(gateway, provider, more);
+    }
+
+    private static void configure(TestAdminServer gateway, StubOpenIdProvider provider, String more) {
         var oidc = read("issuer: '%s/', client_id: usher, redirect_url: 'http://localhost', %s"
                 .formatted(provider.issuer, more));
         var ada = TestOperators.user(TestOperators.ADA, TestOperators.PASSWORD, Set.of(Permission.values()));

@@ -13,6 +13,8 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.authentication.TestOperators;
 import io.vertx.core.json.JsonObject;
@@ -21,15 +23,21 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /// An OpenID provider whose ID tokens a test chooses. The code of a login is its nonce.
 final class StubOpenIdProvider implements AutoCloseable {
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
+    private final HttpServer server;
+    final InetSocketAddress address;
+    final String issuer;
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
 
     /// Replace those of a valid token.
@@ -38,7 +46,18 @@ final class StubOpenIdProvider implements AutoCloseable {
     volatile UnaryOperator<String> alterToken = token -> token;
     volatile CompletableFuture<Integer> status = CompletableFuture.completedFuture(200);
 
-    StubOpenIdProvider() throws IOException, JOSEException {
+    /// The names of all headers that it has received, in lower case.
+    final Set<String> headerNames = ConcurrentHashMap.newKeySet();
+
+    /// @param tls null for plain HTTP
+    StubOpenIdProvider(@Nullable SSLContext tls) throws IOException, JOSEException {
+        var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        server = tls == null ? HttpServer.create(anyPort, 0) : HttpsServer.create(anyPort, 0);
+        if (server instanceof HttpsServer secure) {
+            secure.setHttpsConfigurator(new HttpsConfigurator(tls));
+        }
+        address = server.getAddress();
+        issuer = (tls == null ? "http" : "https") + "://127.0.0.1:" + address.getPort();
         serve(
                 "/.well-known/openid-configuration",
                 _ -> JsonObject.of("issuer", issuer, "subject_types_supported", List.of("public"))
@@ -75,6 +94,7 @@ final class StubOpenIdProvider implements AutoCloseable {
     private void serve(String path, Function<String, Object> answer) {
         server.createContext(path, exchange -> {
             try (exchange) {
+                exchange.getRequestHeaders().keySet().forEach(name -> headerNames.add(name.toLowerCase(Locale.ROOT)));
                 var body = answer.apply(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                 exchange.getResponseHeaders().set("Content-Type", "application/json");
                 exchange.getResponseHeaders().set("Connection", "close");
