@@ -11,6 +11,7 @@ public final class ApiVerbs {
         return List.of(
                 new LoginCommand(),
                 new LoginCommand.Logout(),
+                new EndSessionsCommand(),
                 new ContextCommand(),
                 new GetCommand(),
                 new DescribeCommand(),

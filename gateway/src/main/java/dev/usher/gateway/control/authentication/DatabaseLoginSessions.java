@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
@@ -91,12 +92,34 @@ public final class DatabaseLoginSessions extends LoginSessions {
 
     @Override
     CompletableFuture<Void> end(String digest) {
-        cache.computeIfPresent(digest, (_, cached) -> new CachedSession(cached.session, cached.readNanos, true));
+        markEnded(digest);
         return store.writeInternalState(transaction -> {
                     transaction.removeSession(digest);
                     return digest;
                 })
                 .thenAccept(_ -> {});
+    }
+
+    /// Deletes the rows, which is all that another gateway of any version needs to notice.
+    @Override
+    CompletableFuture<EndedSessions> endAll(String email, ChangeAuthor author) {
+        return store.change(transaction -> {
+                    var ended = EndedSessions.select(transaction.sessions(), email, this::isValid);
+                    if (!ended.digests().isEmpty()) {
+                        ended.digests().forEach(transaction::removeSession);
+                        transaction.logActivity(author.activityEntry(
+                                "User", email, "EndedSessions", "ended login sessions: " + ended.count()));
+                    }
+                    return ended;
+                })
+                .thenApply(ended -> {
+                    ended.digests().forEach(this::markEnded);
+                    return ended;
+                });
+    }
+
+    private void markEnded(String digest) {
+        cache.computeIfPresent(digest, (_, cached) -> new CachedSession(cached.session, cached.readNanos, true));
     }
 
     private Optional<LoginSessionRow> onMissing(String digest) {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.util.LinkedHashMap;
@@ -44,5 +45,12 @@ public final class InMemoryLoginSessions extends LoginSessions {
     synchronized CompletableFuture<Void> end(String digest) {
         sessions.remove(digest);
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    synchronized CompletableFuture<EndedSessions> endAll(String email, ChangeAuthor author) {
+        var ended = EndedSessions.select(sessions.values(), email, this::isValid);
+        ended.digests().forEach(sessions::remove);
+        return CompletableFuture.completedFuture(ended);
     }
 }

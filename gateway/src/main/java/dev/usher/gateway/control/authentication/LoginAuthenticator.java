@@ -3,6 +3,7 @@ package dev.usher.gateway.control.authentication;
 import static dev.usher.gateway.control.authentication.SessionSecrets.csrf;
 import static dev.usher.gateway.control.authentication.SessionSecrets.digest;
 
+import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
@@ -108,6 +109,14 @@ public final class LoginAuthenticator implements AutoCloseable {
     public CompletableFuture<Void> logout(LoginSession session, String ip) {
         LOG.log(Level.INFO, "{0} logged out from {1}", session.user().email(), ip);
         return sessions.end(session.digest());
+    }
+
+    /// Ends all sessions of one user, who can still log in again.
+    public CompletableFuture<EndedSessions> endSessions(String email, ChangeAuthor author) {
+        return sessions.endAll(email, author).thenApply(ended -> {
+            LOG.log(Level.INFO, "{0} ended the sessions of {1} from {2}", author.user(), email, author.ip());
+            return ended;
+        });
     }
 
     @Override

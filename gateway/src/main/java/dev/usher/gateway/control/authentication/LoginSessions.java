@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import java.util.Optional;
@@ -27,6 +28,9 @@ public abstract class LoginSessions {
     abstract CompletableFuture<Optional<LoginSessionRow>> find(String digest, boolean renew);
 
     abstract CompletableFuture<Void> end(String digest);
+
+    /// Ends all sessions of one user.
+    abstract CompletableFuture<EndedSessions> endAll(String email, ChangeAuthor author);
 
     /// When the session ends unless it is used before.
     final long expiresEpochMillis(LoginSessionRow session) {

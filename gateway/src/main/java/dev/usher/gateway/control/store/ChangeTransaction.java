@@ -52,4 +52,6 @@ public interface ChangeTransaction extends ReadTransaction {
     void recordDrainCommand(DirectorName director, long epochMillis, String process);
 
     void put(EnrolmentRow enrolment);
+
+    void removeSession(String digest);
 }

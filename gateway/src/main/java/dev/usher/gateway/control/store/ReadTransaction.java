@@ -104,6 +104,9 @@ public interface ReadTransaction {
 
     Optional<LoginSessionRow> session(String digest);
 
+    /// All login sessions, unsorted. Those that have expired stay until the next login.
+    List<LoginSessionRow> sessions();
+
     /// Empty if no first user was created, or if gateways store the hash elsewhere.
     Optional<String> firstUserPasswordHash();
 

@@ -259,6 +259,32 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "404": {$ref: "#/components/responses/NotFound"}
+  /sessions/end:
+    post:
+      operationId: endSessions
+      summary: End all login sessions of one user
+      description: Other gateways of the store refuse the sessions within 2 s. The activity log gets an entry of the object type `User`, unless there was no session. The user can log in again.
+      tags: [Gateway]
+      x-permissions: [CLUSTER_UPDATE]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SessionOwner"}
+            example: {email: bob@example.com}
+      responses:
+        "200":
+          description: The user has no session any more
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EndedSessions"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /activity/export:
     get:
       operationId: exportActivity
@@ -1726,7 +1752,7 @@ components:
     Attention: {name: attention, in: query, schema: {type: boolean, default: false}, description: "Only those with the severity error or warning"}
     OwnershipType: {name: type, in: query, schema: {$ref: "#/components/schemas/Type"}, description: Type of the new cluster}
     Action: {name: action, in: query, schema: {type: string}, example: UpdatedCluster}
-    ObjectType: {name: object_type, in: query, schema: {enum: [Cluster, Director, Device]}}
+    ObjectType: {name: object_type, in: query, schema: {enum: [Cluster, Director, Device, User]}}
     Object: {name: object, in: query, schema: {type: string}, description: Name of the object}
     Text: {name: text, in: query, schema: {type: string}, description: "Part of the description, the object or the user, in any case. A page may then have fewer entries than limit although more follow"}
     From: {name: from, in: query, schema: {type: string, format: date-time}, description: Only entries from this time on}
@@ -1925,6 +1951,32 @@ components:
         permissions: {type: array, items: {type: string}}
         csrf: {type: string, description: Send it with each change as X-CSRF-Token}
         expires_at: {$ref: "#/components/schemas/Time"}
+    SessionOwner:
+      type: object
+      additionalProperties: false
+      required: [email]
+      properties:
+        email: {type: string, maxLength: 320, description: "The user as the activity log names them, in any case"}
+    EndedSessions:
+      type: object
+      required: [email, sessions, gateways, other_users, tokens, tokens_complete]
+      properties:
+        email: {type: string}
+        sessions: {type: integer, description: How many were ended}
+        gateways: {type: string, enum: [all, this], description: "All that share the store; without a store, this one"}
+        other_users: {type: array, items: {type: string}, description: Up to 100 users who still have a session}
+        tokens:
+          type: array
+          description: The valid access tokens that the user created, imported or rotated. They stay valid.
+          items:
+            type: object
+            required: [cluster, name, id, created_at]
+            properties:
+              cluster: {type: string}
+              name: {type: string}
+              id: {type: string}
+              created_at: {$ref: "#/components/schemas/Time"}
+        tokens_complete: {type: boolean, description: "False without CLUSTER_READ, after an import of a list, and if the activity log is too long for one search"}
     ConditionState:
       anyOf:
         - {description: Of a Director, enum: [healthy, slow, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}

@@ -32,6 +32,7 @@ class AuthorisationIT {
             Map.entry("POST /sessions/oidc/finish", ANONYMOUS),
             Map.entry("GET /sessions/current", ANY_USER),
             Map.entry("DELETE /sessions/current", ANY_USER),
+            Map.entry("POST /sessions/end", "CLUSTER_UPDATE"),
             Map.entry("GET /status", ANY_USER),
             Map.entry("GET /openapi.yaml", ANY_USER),
             Map.entry("GET /events", ANY_USER),

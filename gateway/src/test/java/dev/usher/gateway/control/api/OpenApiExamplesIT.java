@@ -69,6 +69,7 @@ class OpenApiExamplesIT {
             "updateToken",
             "importTokens",
             "rotateToken",
+            "endSessions",
             "revokeToken",
             "startGrowth",
             "getGrowth",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.LoginSessionRow;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -84,6 +87,32 @@ class DatabaseLoginSessionsIT {
         assertThat(join(gateway1.find("one", true))).isEmpty();
         time.advance(Duration.ofSeconds(2));
         assertThat(join(gateway2.find("one", true))).isEmpty();
+    }
+
+    @Test
+    void endingOneUsersSessionsTakesEffectAtAllGatewaysAndIsLogged() {
+        long now = time.epochMillis();
+        var author = new ChangeAuthor("boss@example.com", "10.0.0.1");
+        gateway1.open(new LoginSessionRow("one", "Zoë@example.com", "c", now, now))
+                .join();
+        gateway2.open(new LoginSessionRow("two", "ZOË@example.com", "c", now, now))
+                .join();
+        gateway2.open(session("other")).join();
+        gateway2.open(new LoginSessionRow("expired", "zoë@example.com", "c", 1, 1))
+                .join();
+
+        assertThat(gateway1.endAll("zoë@example.com", author).join().count()).isEqualTo(2);
+        assertThat(gateway1.endAll("zoë@example.com", author).join().digests()).isEmpty();
+
+        assertThat(join(gateway1.find("one", true))).isEmpty();
+        time.advance(Duration.ofSeconds(2));
+        assertThat(join(gateway2.find("two", true))).isEmpty();
+        assertThat(join(gateway2.find("other", true))).isPresent();
+        var all = new ActivityLogEntry.Query(Set.of("User"), "", "", "", 0, Long.MAX_VALUE, Long.MAX_VALUE, 10);
+        assertThat(store.read(rows -> rows.activity(all)).join().entries())
+                .map(ActivityLogEntry.SavedEntry::entry)
+                .containsExactly(
+                        author.activityEntry("User", "zoë@example.com", "EndedSessions", "ended login sessions: 2"));
     }
 
     @Test

@@ -11,7 +11,6 @@ import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.InternalStateTransaction;
-import dev.usher.gateway.control.store.LoginSessionRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.ReadTransaction.GatewayClosedConnections;
 import dev.usher.gateway.control.store.RolloutRowReader;
@@ -132,7 +131,7 @@ public final class MemoryStore implements Store {
     @Override
     public void close() {}
 
-    private static final class Rows implements ChangeTransaction, DerivedTokenQueries {
+    private static final class Rows implements NoLoginSessions, DerivedTokenQueries {
 
         private final Map<DirectorName, DirectorRow> directors =
                 new TreeMap<>(Comparator.comparing(DirectorName::value));
@@ -394,11 +393,6 @@ public final class MemoryStore implements Store {
         @Override
         public ActivityLogEntry.Page activity(ActivityLogEntry.Query query) {
             throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Optional<LoginSessionRow> session(String digest) {
-            return Optional.empty();
         }
 
         @Override

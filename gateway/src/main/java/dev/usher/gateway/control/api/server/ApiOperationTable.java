@@ -23,6 +23,7 @@ import dev.usher.gateway.control.api.resource.maintenance.DrainApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.GrowthApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
 import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
+import dev.usher.gateway.control.api.resource.session.EndSessionsApiHandler;
 import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
 import dev.usher.gateway.control.api.resource.session.LoginApiHandlers;
 import dev.usher.gateway.control.api.resource.session.OidcApiHandlers;
@@ -46,6 +47,7 @@ final class ApiOperationTable {
         var operations = new ArrayList<>(new LoginApiHandlers(vertx, authentication.logins()).operations());
         operations.addAll(new OidcApiHandlers(vertx, new OidcLogins(authentication.logins(), dependencies.ticker()))
                 .operations());
+        operations.add(new EndSessionsApiHandler(vertx, dependencies).operation());
         operations.add(new StatusApiHandler(vertx, reader, dependencies).operation());
         operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));
         operations.add(new EventStreamApiHandler(vertx, dependencies.events(), authentication).operation());

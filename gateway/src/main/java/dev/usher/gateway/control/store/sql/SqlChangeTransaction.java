@@ -42,6 +42,9 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     private final Ticker ticker;
     private boolean activityLogged;
 
+    /// Sessions have no change counter, because gateways read each session again when it is used.
+    private boolean sessionRemoved;
+
     SqlChangeTransaction(SqlStatementRunner sql, ChangeCounterUpdater counters, Ticker ticker) {
         super(sql);
         this.sql = sql;
@@ -52,7 +55,7 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     /// Returns whether anything was changed. Throws if rows were changed without an activity log entry, or
     /// the other way round.
     boolean checkActivityLogged() {
-        if (activityLogged != counters.hasChanges()) {
+        if (activityLogged != (counters.hasChanges() || sessionRemoved)) {
             throw new IllegalStateException(
                     activityLogged ? "activity log entry without a change" : "change without an activity log entry");
         }
@@ -212,5 +215,10 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     public void put(EnrolmentRow enrolment) {
         sql.put(RowFormat.ENROLMENT, enrolment);
         counters.markDirectorsChanged();
+    }
+
+    @Override
+    public void removeSession(String digest) {
+        sessionRemoved |= sql.update("delete from session where digest = ?", digest) > 0;
     }
 }

@@ -292,6 +292,11 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
+    public final List<LoginSessionRow> sessions() {
+        return all(RowFormat.SESSION);
+    }
+
+    @Override
     public final Optional<String> firstUserPasswordHash() {
         return sql.findFirst("select password_hash from first_user where id = 1", row -> row.text("password_hash"));
     }

@@ -51,7 +51,7 @@ export function activity(name) {
       ${
         name
           ? filterSelect('Action', 'action', options(CLUSTER_ACTIONS))
-          : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device']))
+          : filterSelect('Object type', 'object_type', options(['Cluster', 'Director', 'Device', 'User']))
       }
       ${filterSelect('User', 'user', userOptions(result))}
       ${exportLink('csv', 'CSV')} ${exportLink('jsonl', 'JSON Lines')}

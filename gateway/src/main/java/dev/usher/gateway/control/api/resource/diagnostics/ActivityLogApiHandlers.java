@@ -45,8 +45,8 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
     private static final int CHARACTERS_MAX = 200;
 
     /// Object types, and the permission to read entries about each.
-    private static final Map<String, Permission> READ_PERMISSIONS =
-            new TreeMap<>(Map.of("Cluster", CLUSTER_READ, "Director", DIRECTOR_READ, "Device", DEVICE_READ));
+    private static final Map<String, Permission> READ_PERMISSIONS = new TreeMap<>(
+            Map.of("Cluster", CLUSTER_READ, "Director", DIRECTOR_READ, "Device", DEVICE_READ, "User", CLUSTER_READ));
 
     private record Activity(
             long id,

@@ -19,7 +19,7 @@ public record LoginRequestBody(String email, String password) {
 
     public static final int BODY_BYTES_MAX = 8 * 1024;
 
-    private static final int EMAIL_MAX = 320;
+    static final int EMAIL_MAX = 320;
     private static final int PASSWORD_MAX = 1024;
 
     /// Throws a [ProblemException] for an invalid body.
