@@ -73,7 +73,8 @@ metrics:
   usher_flow_templates_refused_total: The number of templates and options data that were relayed, but did not fit into the cache.
   usher_flow_templates_replayed_total: The number of templates that were sent to a Director from the cache.
   usher_copies_total: The number of messages, datagrams and requests for a `copy_to`. Each `offered` one is later `copied` or `dropped`. `refused`, `possibly_lost` and `possibly_duplicated` ones are among the copied.
-  usher_fallback_active: This gauge is 1 while the traffic for a service goes to its fallback, and otherwise 0.
+  usher_fallback_active: This gauge is 1 while the traffic for a service goes to its fallback, if only that of one sender, and otherwise 0.
+  usher_service_failing: This gauge is 1 while a service [fails nearly every request](../traffic/fallback-and-copy.md#a-cluster-that-fails-its-requests), and otherwise 0. Only routes with a fallback have it.
   usher_fallback_switches_total: The number of times that the traffic for a service was switched to its fallback.
   usher_frames_discarded_bytes_total: The number of bytes of syslog over TCP that were read and are in no message, such as the ends of truncated messages and what follows a malformed length.
   usher_frames_throttled_seconds_total: The time for which syslog connections were not read because their source exceeded its rate. Its `rate()` is the number of such connections.
@@ -119,7 +120,7 @@ labels:
   certificate: The file of a certificate, or its place in the store, such as `cluster/NAME/authority`.
   cluster: The name of a cluster. It is empty for requests that were refused before they had a route.
   code_class: The class of an HTTP status, such as `2xx`.
-  fallback: The cluster and service that get the traffic while the first target has no Director.
+  fallback: The cluster and service that get the traffic while the first target has no Director, or fails nearly every request.
   condition: One of the [states of a condition](api.md#conditionstate).
   device: The name of a registered Device.
   direction: Whether data came from clients (`in`) or went to them (`out`).

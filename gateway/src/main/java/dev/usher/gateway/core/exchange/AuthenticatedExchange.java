@@ -13,4 +13,8 @@ public record AuthenticatedExchange(
     public @Nullable TokenName tokenName() {
         return token == null ? null : token.name();
     }
+
+    public Sender sender() {
+        return new Sender(routed.source(), tokenName());
+    }
 }

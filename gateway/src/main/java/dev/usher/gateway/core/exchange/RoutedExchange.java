@@ -57,6 +57,12 @@ public record RoutedExchange(
                 /* fallbackFrom= */ cluster);
     }
 
+    /// At the route's first cluster.
+    public RoutedExchange toFirst() {
+        return new RoutedExchange(
+                peer, listener, source, accessCluster(), target().first().service(), route, tokenWaived, null);
+    }
+
     /// What the gateway sets and removes in a request for this service.
     public ServiceHeaders headers() {
         var own = cluster.service(service).headers();

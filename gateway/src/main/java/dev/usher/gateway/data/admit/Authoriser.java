@@ -74,7 +74,7 @@ public final class Authoriser implements RequestAuthoriser {
         return result;
     }
 
-    /// The order of the stages: client certificate, route, the first cluster's allow-list, fallback, token.
+    /// The order of the stages: client certificate, route, the first cluster's allow-list and tokens, fallback.
     ///
     /// @param bound the route of an exchange that is in flight and cannot change its Director; else null
     private StageResult<AuthenticatedExchange> runStages(
@@ -96,9 +96,9 @@ public final class Authoriser implements RequestAuthoriser {
                 if (denied != null) {
                     yield new Rejected<>(denied, first);
                 }
-                var result = authenticate(state.fallbacks.apply(first, bound), token, nowMillis);
-                if (result instanceof Rejected(var cause, var _)) {
-                    yield new Rejected<>(cause, first);
+                var result = authenticate(first, token, nowMillis);
+                if (first.target().fallback() != null && result instanceof Passed(var passed)) {
+                    result = new Passed<>(state.fallbacks.apply(passed, bound));
                 }
                 yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
             }

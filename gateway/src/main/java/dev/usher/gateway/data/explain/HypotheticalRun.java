@@ -15,6 +15,7 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.explain.Explanation.DirectorVerdict;
+import dev.usher.gateway.core.explain.Explanation.StageVerdict;
 import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Token;
@@ -80,7 +81,20 @@ final class HypotheticalRun {
         cause = cause == null ? chooseDirector(Objects.requireNonNull(authenticated), request) : cause;
         var kind = Explanation.Kind.HYPOTHETICAL;
         var built = new ExplanationBuilder(kind, record(cause), state.clusters.currentSnapshot()).build();
-        return new Explanation(kind, built.exchange(), built.stages(), withCurrentDetails(built.directors()));
+        var stages = built.stages().stream().map(this::withFailures).toList();
+        return new Explanation(kind, built.exchange(), stages, withCurrentDetails(built.directors()));
+    }
+
+    /// Adds to the verdict on the route which of its services fail their requests.
+    private StageVerdict withFailures(StageVerdict verdict) {
+        if (verdict.stage() != Explanation.Stage.ROUTE || routed == null) {
+            return verdict;
+        }
+        var text = new StringBuilder(verdict.detail());
+        state.fallbacks
+                .describeFailures(routed)
+                .forEach(line -> text.append("; ").append(line));
+        return new StageVerdict(verdict.stage(), verdict.verdict(), verdict.cause(), text.toString());
     }
 
     /// By the parser of real requests, so that both are routed alike.

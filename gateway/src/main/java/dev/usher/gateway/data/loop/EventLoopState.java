@@ -182,7 +182,7 @@ public final class EventLoopState {
                 if (cause != null) {
                     exchange.cut(cause);
                 } else if (returning < RETURNING_STREAMS_MAX
-                        && fallbacks.isLeftBehind(exchange.authenticated().routed())
+                        && fallbacks.isLeftBehind(exchange.authenticated())
                         && exchange.isStream()
                         && exchange.canMove()) {
                     returning++;

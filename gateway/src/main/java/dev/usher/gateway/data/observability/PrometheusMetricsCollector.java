@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.address.HostLookup;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
@@ -298,13 +299,19 @@ final class PrometheusMetricsCollector {
     private void addFallbackMetrics() {
         var active = gauge("usher_fallback_active", "1 while the traffic for a service goes to its fallback, else 0.");
         var switches = counter("usher_fallback_switches", "Switches from a service to its fallback.");
+        var failing = new HashMap<ServiceTarget, Boolean>();
         meters.fallbacks.forEach((services, state) -> {
+            state.forEachService((service, failure) -> failing.merge(service, failure != null, Boolean::logicalOr));
             var labels = labels(services.first().cluster())
                     .add("service", services.first().service().value())
                     .add("fallback", services.fallback().toString());
             active.add(state.isActive() ? 1 : 0, labels);
             switches.add(state.activations(), labels);
         });
+        var gauge = gauge("usher_service_failing", "1 while a service fails nearly every request, else 0.");
+        failing.forEach((target, fails) -> gauge.add(
+                fails ? 1 : 0,
+                labels(target.cluster()).add("service", target.service().value())));
     }
 
     private void addClusterMetrics() {

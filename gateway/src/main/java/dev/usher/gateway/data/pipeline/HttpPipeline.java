@@ -18,6 +18,7 @@ import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.TraceContextFields;
 import dev.usher.gateway.data.relay.tcp.ProxyHeaderDecoder;
 import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.state.RequestOutcome;
 import dev.usher.gateway.data.tracing.RequestTracer;
 import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.channel.Channel;
@@ -147,6 +148,10 @@ public final class HttpPipeline {
                     exchange.reject(RejectionCause.RATE_LIMITED);
                     return;
                 }
+                var trial = state.fallbacks.forTrial(exchange.authenticated());
+                if (trial != null && Authoriser.canSetHeaders(trial)) {
+                    exchange.sendAsTrial(trial);
+                }
                 copier.accept(exchange);
                 startSpan(exchange);
             }
@@ -169,6 +174,11 @@ public final class HttpPipeline {
         @Override
         public void onDirectorFailure(InFlightSlot slot, String reason) {
             state.clusters.recordRequestFailure(slot.endpoint(), reason);
+        }
+
+        @Override
+        public void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {
+            state.fallbacks.record(exchange.authenticated(), exchange.summary(), outcome, reason);
         }
     }
 }

@@ -37,7 +37,7 @@ final class SpoolRouter {
         var routed = policy == null ? null : route(snapshot, policy, origin);
         return routed == null
                 ? null
-                : selectors.of(new AuthenticatedExchange(state.fallbacks.apply(routed, null), null));
+                : selectors.of(state.fallbacks.apply(new AuthenticatedExchange(routed, null), null));
     }
 
     /// Messages stay with the target of their queue while any route leads there, and follow their source otherwise.

@@ -2,17 +2,25 @@ package dev.usher.gateway.data.upstream;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.Sender;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 import dev.usher.gateway.data.state.FallbackSwitch;
 import dev.usher.gateway.data.state.FallbackSwitch.Availability;
 import dev.usher.gateway.data.state.FallbackSwitch.Services;
+import dev.usher.gateway.data.state.RequestOutcome;
+import dev.usher.gateway.data.state.ServiceFailureDetector.Result;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Feeds each [FallbackSwitch] with the state of its services, and leads exchanges to the fallback while it is active.
+/// Feeds each [FallbackSwitch] with the state of its services and the outcomes of their requests, and leads exchanges
+/// to the service that the switch names.
 /// *Confined to one event loop,* except the constructor.
 public final class FallbackRouter {
     private final EventLoopClusters clusters;
@@ -30,19 +38,74 @@ public final class FallbackRouter {
         this.ticker = shared.ticker();
     }
 
-    /// Returns `routed`, or the same exchange at its fallback.
+    /// Returns `exchange`, or the same exchange at its fallback.
     ///
     /// @param bound the earlier route of an exchange that stays on its side of the switch; else null
-    public RoutedExchange apply(RoutedExchange routed, @Nullable RoutedExchange bound) {
+    public AuthenticatedExchange apply(AuthenticatedExchange exchange, @Nullable RoutedExchange bound) {
+        var routed = exchange.routed();
         var fallback = routed.target().fallback();
         var cluster = fallback == null ? null : clusters.enabledCluster(fallback.cluster());
         if (fallback == null || cluster == null) {
-            return routed;
+            return exchange;
         }
         boolean used = bound == null
-                ? isActive(new Services(routed.target().first(), fallback))
+                ? usesFallback(new Services(routed.target().first(), fallback), exchange.sender())
                 : bound.fallbackFrom() != null;
-        return used ? routed.toFallback(cluster.cluster(), fallback.service()) : routed;
+        return used
+                ? new AuthenticatedExchange(routed.toFallback(cluster.cluster(), fallback.service()), exchange.token())
+                : exchange;
+    }
+
+    /// The same request at the other service of its route, if that has failed and a trial is due; else null.
+    public @Nullable AuthenticatedExchange forTrial(AuthenticatedExchange exchange) {
+        var routed = exchange.routed();
+        var state = switchOf(routed);
+        boolean atFallback = routed.fallbackFrom() != null;
+        if (state == null
+                || routed.tokenWaived()
+                || !state.tryStartTrial(exchange.sender(), atFallback, ticker::nanos)) {
+            return null;
+        }
+        var trial = atFallback ? routed.toFirst() : forRetry(routed);
+        return trial == null ? null : new AuthenticatedExchange(trial, exchange.token());
+    }
+
+    /// Records what a request has shown. Requests whose token is waived do not count: anybody can send them, and they
+    /// ask for a Director's health or for CORS, which may work when nothing else does.
+    public void record(AuthenticatedExchange exchange, ExchangeSummary summary, RequestOutcome outcome, String reason) {
+        var routed = exchange.routed();
+        var state = switchOf(routed);
+        var detector = state == null || routed.tokenWaived() ? null : state.detector(routed.fallbackFrom() != null);
+        if (state == null || detector == null || outcome != RequestOutcome.FAILED && detector.isQuiet()) {
+            return;
+        }
+        var service = clusters.service(routed);
+        int directors = service == null
+                ? 0
+                : Long.bitCount(service.endpoints()
+                        .selectable(service.rotation().cluster().candidates()));
+        var director = summary.director() == null ? null : summary.director().name();
+        var before = detector.failure();
+        detector.record(
+                new Result(exchange.sender(), outcome, reason, director, directors, summary.startedNanos()),
+                ticker.nanos());
+        if (!Objects.equals(before, detector.failure())) {
+            update(state.services());
+        }
+    }
+
+    /// Which services of the route fail their requests now, for people; empty if none does.
+    public List<String> describeFailures(RoutedExchange routed) {
+        var state = switchOf(routed);
+        var lines = new ArrayList<String>();
+        if (state != null) {
+            state.forEachService((service, failure) -> {
+                if (failure != null) {
+                    lines.add(service + " " + failure);
+                }
+            });
+        }
+        return lines;
     }
 
     /// `routed` at its fallback, whatever the switch says; null if it is there already, or if none is up.
@@ -55,13 +118,15 @@ public final class FallbackRouter {
         return routed.toFallback(cluster.cluster(), fallback.service());
     }
 
-    /// Whether `routed` is at a fallback that gets no new traffic.
-    public boolean isLeftBehind(RoutedExchange routed) {
-        var fallback = routed.fallbackFrom() == null ? null : routed.target().fallback();
-        var state = fallback == null
-                ? null
-                : switches.get(new Services(routed.target().first(), fallback));
-        return state != null && !state.isActive();
+    /// Whether `exchange` is at a fallback that gets no new traffic of its sender.
+    public boolean isLeftBehind(AuthenticatedExchange exchange) {
+        var state = exchange.routed().fallbackFrom() == null ? null : switchOf(exchange.routed());
+        return state != null && !state.usesFallback(exchange.sender());
+    }
+
+    private @Nullable FallbackSwitch switchOf(RoutedExchange routed) {
+        var target = routed.target();
+        return target.fallback() == null ? null : switches.get(new Services(target.first(), target.fallback()));
     }
 
     /// Updates all switches, and returns whether any has changed since the last call.
@@ -94,12 +159,12 @@ public final class FallbackRouter {
     }
 
     /// Takes no lock while the side in use is up. Otherwise the exchange does not wait for the next poll.
-    private boolean isActive(Services services) {
+    private boolean usesFallback(Services services, Sender sender) {
         var state = switches.get(services);
-        boolean active = state != null && state.isActive();
-        return availability(active ? services.fallback() : services.first()) == Availability.UP
+        boolean active = state != null && state.usesFallback(sender);
+        return state != null && availability(active ? services.fallback() : services.first()) == Availability.UP
                 ? active
-                : update(services).isActive();
+                : update(services).usesFallback(sender);
     }
 
     private FallbackSwitch update(Services services) {

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Fallbacks, routes by source and by Device, and waived tokens. Director `a` is in `eu-west`, and `b` in `standby`.
 class RoutingIT {
     private static final ClusterName STANDBY = new ClusterName("standby");
-    private static final String FALLBACK =
+    static final String FALLBACK =
             "target: {cluster: eu-west, service: http, fallback: {cluster: standby, service: http}}";
     private static final String BY_SOURCE = """
             routes: [{match: {device_cluster: standby}, target: {cluster: standby, service: http}},
@@ -337,7 +337,7 @@ class RoutingIT {
         return start(options, portOfA, portOfB, Map.of());
     }
 
-    private static TestGateway start(
+    static TestGateway start(
             TestGatewayOptions options, int portOfA, int portOfB, Map<ServiceName, Cluster.Service> servicesOfB) {
         var gateway = options.director("a", portOfA).start();
         var b = new Director(

@@ -66,8 +66,8 @@ public final class ExchangeSummary {
 
     private @Nullable Integer grpcStatus;
 
-    /// Whether the Director answered a gRPC call with UNAVAILABLE and did not say when to try again.
-    boolean grpcUnavailable;
+    /// Whether the Director's refusal says when to try again: then the Director is only busy.
+    boolean namesTimeToWait;
 
     /// Whether the Director answered to the end, or both sides closed the WebSocket.
     boolean completed;
@@ -142,10 +142,14 @@ public final class ExchangeSummary {
         completed = delivered;
     }
 
-    /// @param withDetails which say when to try again: then the Director is only busy
-    public void setGrpcStatus(int code, boolean withDetails) {
+    public void setGrpcStatus(int code, boolean withTimeToWait) {
         grpcStatus = code;
-        grpcUnavailable = code == GRPC_UNAVAILABLE && !withDetails;
+        namesTimeToWait |= withTimeToWait;
+    }
+
+    /// Whether the Director answered a gRPC call with UNAVAILABLE and did not say when to try again.
+    boolean isGrpcUnavailable() {
+        return grpcStatus != null && grpcStatus == GRPC_UNAVAILABLE && !namesTimeToWait;
     }
 
     public void setChoice(DirectorChoice latest) {
@@ -222,7 +226,7 @@ public final class ExchangeSummary {
     }
 
     private boolean isServerError() {
-        return status >= 500 || grpcUnavailable;
+        return status >= 500 || isGrpcUnavailable();
     }
 
     private void count(Count count) {

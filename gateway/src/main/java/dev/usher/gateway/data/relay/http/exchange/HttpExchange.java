@@ -36,6 +36,7 @@ public final class HttpExchange extends RelayedExchange {
     private State state = State.AUTHORISING;
     private int bodyBytesHere;
     private @Nullable SlowClientDetector slowClient;
+    private @Nullable OutcomeReporter outcome;
 
     /// Why the response counts as a failure of the Director; null if it does not.
     private @Nullable String failureReason;
@@ -91,6 +92,10 @@ public final class HttpExchange extends RelayedExchange {
                 state = State.CONNECTING;
                 summary.authenticated = result;
                 summary.authorisedNanos = now();
+                if (result.routed().target().fallback() != null) {
+                    outcome = new OutcomeReporter(
+                            summary, (found, reason) -> stages().dispatcher().onOutcome(this, found, reason));
+                }
                 if (!context.settings().http().forwardsCredentials()) {
                     context.loop()
                             .credential
@@ -145,10 +150,18 @@ public final class HttpExchange extends RelayedExchange {
     public boolean tryFallBack() {
         var moved = routeChanged ? null : stages().authoriser().authoriseAtFallback(authenticated());
         if (moved != null) {
+            if (outcome != null) {
+                outcome.onClusterFailed();
+            }
             summary.authenticated = moved;
             triedDirectors.clearIndexes();
         }
         return moved != null;
+    }
+
+    /// Leads a request for which no Director was picked yet to the other service of its route.
+    public void sendAsTrial(AuthenticatedExchange trial) {
+        summary.authenticated = trial;
     }
 
     public boolean waitsForConnection() {
@@ -169,7 +182,8 @@ public final class HttpExchange extends RelayedExchange {
         onResponseStart(response.status);
         summary.eventStream = !lengthKnown && request.head().methodIs("GET") && response.isEventStream();
         request.releaseCopy();
-        if (isServerFailure(response.status) && !response.hasField("retry-after")) {
+        summary.namesTimeToWait = response.status >= 500 && response.hasField("retry-after");
+        if (isServerFailure(response.status) && !summary.namesTimeToWait) {
             failureReason = "answered " + response.status;
         }
         client.writeResponseHead(response, lengthKnown, responseBytesHere);
@@ -193,8 +207,11 @@ public final class HttpExchange extends RelayedExchange {
         }
         if (failureReason != null) {
             reportFailure(failureReason);
-        } else if (slot != null && !isServerFailure(summary.status) && !summary.grpcUnavailable) {
+        } else if (slot != null && !isServerFailure(summary.status) && !summary.isGrpcUnavailable()) {
             slot.endpoint().recordSuccess();
+        }
+        if (outcome != null) {
+            outcome.onAnswered();
         }
         client.flush();
         finish(false, request.complete());
@@ -211,6 +228,9 @@ public final class HttpExchange extends RelayedExchange {
         state = State.RESPONDING;
         onResponseStart(response.status);
         Objects.requireNonNull(slot).endpoint().recordSuccess();
+        if (outcome != null) {
+            outcome.onAnswered();
+        }
         slot.setIdle(true);
         request.compactHead();
         var webSocket = client.upgrade();
@@ -237,6 +257,9 @@ public final class HttpExchange extends RelayedExchange {
         meterToken();
         boolean onlyWaits = request.complete() && state != State.RESPONDING;
         request.expireCopy(now);
+        if (outcome != null && isStream() && slot != null && director != null && director.receivedBytes() > 0) {
+            outcome.onStreamRunning(now);
+        }
         if (slot != null && director != null) {
             slot.recordProgress(
                     client.receivedBytes(), director.receivedBytes(), onlyWaits || director.pendingBytes() > 0);
@@ -285,8 +308,17 @@ public final class HttpExchange extends RelayedExchange {
     @Override
     public void onClientDisconnect() {
         if (state != State.ENDED) {
+            onClientGaveUp();
             summary.detail = "client disconnected";
             finish(false, false);
+        }
+    }
+
+    /// Called when the client has closed its side, although it may still read the response.
+    public void onClientGaveUp() {
+        if (outcome != null && state == State.AWAITING_RESPONSE && (request.complete() || !client.isReading())) {
+            long nowNanos = context.loop().readClock();
+            outcome.onClientGaveUp(nowNanos - (request.complete() ? request.completeNanos() : summary.connectedNanos));
         }
     }
 
@@ -297,6 +329,9 @@ public final class HttpExchange extends RelayedExchange {
             return;
         }
         summary.cause = cause;
+        if (outcome != null) {
+            outcome.onRejected(cause);
+        }
         boolean fault = director != null && cause.directorFailed();
         boolean responseWritten =
                 state != State.RESPONDING && ErrorResponse.status(cause) != 0 && writeErrorResponse(cause);

@@ -13,6 +13,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,7 @@ public final class RequestCopy implements ClientStream {
 
     @Override
     public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
-        setGrpcStatus(GrpcFields.status(response), response.hasField("grpc-status-details-bin"));
+        setGrpcStatus(GrpcFields.status(response), () -> GrpcFields.namesTimeToWait(response));
     }
 
     @Override
@@ -102,12 +103,14 @@ public final class RequestCopy implements ClientStream {
 
     @Override
     public void end(byte[] trailer) {
-        setGrpcStatus(GrpcFields.status(trailer), GrpcFields.hasDetails(trailer));
+        setGrpcStatus(GrpcFields.status(trailer), () -> GrpcFields.namesTimeToWait(trailer));
     }
 
-    private void setGrpcStatus(@Nullable Integer status, boolean withDetails) {
+    private void setGrpcStatus(@Nullable Integer status, BooleanSupplier withTimeToWait) {
         if (head.isGrpc && status != null) {
-            Objects.requireNonNull(exchange).summary.setGrpcStatus(status, withDetails);
+            Objects.requireNonNull(exchange)
+                    .summary
+                    .setGrpcStatus(status, status != 0 && withTimeToWait.getAsBoolean());
         }
     }
 

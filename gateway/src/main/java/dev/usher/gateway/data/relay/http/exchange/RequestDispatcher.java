@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.state.RequestOutcome;
 
 /// Finds a Director for an authorised request, and another one when that fails.
 public interface RequestDispatcher {
@@ -16,4 +17,9 @@ public interface RequestDispatcher {
     /// Called when a Director closed the connection early, sent a malformed response, timed out, or
     /// answered 502 to 504.
     void onDirectorFailure(InFlightSlot slot, String reason);
+
+    /// Called when a request whose route has a fallback has shown whether its service works.
+    ///
+    /// @param reason why it failed, if it did
+    default void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {}
 }

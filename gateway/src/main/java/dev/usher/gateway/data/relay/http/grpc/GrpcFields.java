@@ -8,11 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the header fields of a gRPC call: its status and its deadline. *Stateless.*
 public final class GrpcFields {
     private static final byte[] STATUS = HttpCharacters.bytes("grpc-status:");
+    private static final Pattern PUSHBACK = Pattern.compile("(?md)^grpc-retry-pushback-ms: ?\\d");
+
+    /// Takes only whole groups of base64, so that decoding cannot fail. The last bytes are never a type's name.
+    private static final Pattern DETAILS = Pattern.compile("(?md)^grpc-status-details-bin: ?((?:[A-Za-z0-9+/]{4})*+)");
 
     private GrpcFields() {}
 
@@ -52,9 +57,22 @@ public final class GrpcFields {
         return null;
     }
 
-    /// Whether a trailer has more than status and message.
-    public static boolean hasDetails(byte[] trailer) {
-        return new String(trailer, StandardCharsets.ISO_8859_1).contains("grpc-status-details-bin:");
+    /// Whether a response that consists of its head says when to try again.
+    public static boolean namesTimeToWait(HttpHead response) {
+        return namesTimeToWait(new String(response.bytes, 0, response.length, StandardCharsets.ISO_8859_1));
+    }
+
+    /// Whether a trailer says when to try again.
+    public static boolean namesTimeToWait(byte[] trailer) {
+        return namesTimeToWait(new String(trailer, StandardCharsets.ISO_8859_1));
+    }
+
+    private static boolean namesTimeToWait(String lines) {
+        var details = DETAILS.matcher(lines);
+        return PUSHBACK.matcher(lines).find()
+                || details.find()
+                        && new String(Base64.getDecoder().decode(details.group(1)), StandardCharsets.ISO_8859_1)
+                                .contains("google.rpc.RetryInfo");
     }
 
     /// Statuses have at most two digits.

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
 import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.h2.Http2DownstreamHandler;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
@@ -283,7 +284,12 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
                     webSocket.onClientHalfClose();
                 }
             }
-            case RESPONSE, CLOSED, REPLACED -> {}
+            case RESPONSE -> {
+                if (stream().exchange instanceof HttpExchange request) {
+                    request.onClientGaveUp();
+                }
+            }
+            case CLOSED, REPLACED -> {}
         }
     }
 

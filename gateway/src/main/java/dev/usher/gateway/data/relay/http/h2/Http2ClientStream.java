@@ -295,7 +295,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
         var grpcStatus = grpc ? GrpcFields.status(response) : null;
         if (grpcStatus != null && exchange != null) {
-            exchange.summary().setGrpcStatus(grpcStatus, response.hasField("grpc-status-details-bin"));
+            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.namesTimeToWait(response));
         }
     }
 
@@ -398,7 +398,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     public void end(byte[] trailer) {
         var grpcStatus = grpc ? GrpcFields.status(trailer) : null;
         if (grpcStatus != null && exchange != null) {
-            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.hasDetails(trailer));
+            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.namesTimeToWait(trailer));
         }
         sendEnd(trailer);
     }

@@ -1,0 +1,213 @@
+package dev.usher.gateway.data.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.RawHttp2Connection;
+import dev.usher.gateway.testkit.ScaledTicker;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A cluster that passes its health checks and fails requests. The clock stands still unless a test advances it.
+class FailingClusterIT {
+    private static final String ONE = "127.0.0.1";
+    private static final String OTHER = "127.0.0.2";
+    private static final String GRPC = "content-type: application/grpc";
+
+    private final ScaledTicker time = new ScaledTicker(0);
+    private final AtomicReference<String> firstAnswer = new AtomicReference<>("502 Bad");
+    private final AtomicReference<String> fallbackAnswer = new AtomicReference<>("202 Accepted");
+    private final StubDirector first = answering("a", firstAnswer);
+    private final StubDirector fallback = answering("b", fallbackAnswer);
+
+    @AfterEach
+    void close() {
+        first.close();
+        fallback.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"502 Bad, 1", "500 Bad, 3", "503 Bad, 2", "504 Bad, 20", "reset, 3"})
+    void theFallbackServesWithinFiveSecondsAndTrialsBringTheTrafficBack(String answer, int directors)
+            throws IOException {
+        firstAnswer.set(answer);
+        try (var gateway = start(directors, first.port())) {
+            assertThat(postEachSecond(gateway, 6, ONE)).endsWith(202);
+            assertThat(gateway.metrics())
+                    .containsPattern("usher_fallback_active.* 1.0")
+                    .containsPattern("usher_service_failing\\{cluster=\"eu-west\".* 1.0");
+            assertThat(gateway.explain("/").stages().toString())
+                    .contains("the fallback of eu-west", "eu-west/http fails nearly every request");
+
+            firstAnswer.set("200 OK");
+
+            assertThat(postEachSecond(gateway, 30, ONE)).startsWith(202).endsWith(200, 200, 200, 200, 200);
+            assertThat(gateway.metrics())
+                    .containsPattern("usher_fallback_active.* 0.0")
+                    .containsPattern("usher_fallback_switches_total.* 1.0");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"503 Busy\r\nRetry-After: 1", "429 Busy", "400 Bad", "501 Unknown"})
+    void throttlingAndAnswersToBadRequestsAreNoFailure(String answer) throws IOException {
+        firstAnswer.set(answer);
+        try (var gateway = start(1, first.port())) {
+            assertThat(postEachSecond(gateway, 8, ONE)).doesNotContain(202);
+        }
+    }
+
+    @Test
+    void aSenderThatFailsAloneTurnsNobodyElse() throws IOException {
+        try (var gateway = start(1, first.port())) {
+            assertThat(postEachSecond(gateway, 6, OTHER)).endsWith(202);
+            assertThat(gateway.explain("/").stages().toString())
+                    .contains("fails nearly every request of 127.0.0.2")
+                    .doesNotContain("the fallback of");
+
+            firstAnswer.set("200 OK");
+            assertThat(post(gateway, ONE)).isEqualTo(200);
+
+            firstAnswer.set("502 Bad");
+            assertThat(postEachSecond(gateway, 8, OTHER)).containsOnly(502);
+        }
+    }
+
+    @Test
+    void aSecondSenderThatFailsTurnsEverybody() throws IOException {
+        try (var gateway = start(1, first.port())) {
+            postEachSecond(gateway, 6, ONE);
+
+            assertThat(post(gateway, OTHER)).isEqualTo(502);
+            assertThat(post(gateway, "127.0.0.3")).isEqualTo(202);
+        }
+    }
+
+    @Test
+    void theTrafficStaysWhileTheFallbackIsDown() throws IOException {
+        try (var gateway = start(1, first.port())) {
+            gateway.markDown("b", RejectionCause.DIRECTOR_RESET);
+
+            assertThat(postEachSecond(gateway, 8, ONE)).containsOnly(502);
+        }
+    }
+
+    @Test
+    void aFallbackThatFailsTooIsLeftUntilItsOwnTrialsSucceed() throws IOException {
+        fallbackAnswer.set("500 Bad");
+        try (var gateway = start(1, first.port())) {
+            assertThat(postEachSecond(gateway, 15, ONE)).contains(500).endsWith(502, 502, 502);
+
+            fallbackAnswer.set("202 Accepted");
+
+            assertThat(postEachSecond(gateway, 30, ONE)).endsWith(202, 202, 202, 202, 202);
+        }
+    }
+
+    @Test
+    void aSenderThatGivesUpWaitingCountsAsAFailure() throws IOException {
+        firstAnswer.set("hang");
+        try (var gateway = start(1, first.port())) {
+            for (int i = 1; i <= 5; i++) {
+                try (var client = RawClient.connect(gateway.port())) {
+                    client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\nx");
+                    int sent = i;
+                    ConnectionFaults.await(
+                            "the request arrives", () -> first.received().size() == sent);
+                    time.skip(Duration.ofSeconds(1));
+                }
+                gateway.awaitPeriodicRun();
+            }
+
+            assertThat(post(gateway, ONE)).isEqualTo(202);
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "14, x-other: 1, true",
+        "13, x-other: 1, true",
+        "14, grpc-status-details-bin: CA4, true",
+        "14, RetryInfo, false",
+        "14, grpc-retry-pushback-ms: 500, false",
+        "8, x-other: 1, false",
+        "3, x-other: 1, false"
+    })
+    void theStatusInAGrpcTrailerDecides(int status, String field, boolean turns) throws IOException {
+        var withRetryInfo = new String(GrpcFields.trailer(RejectionCause.OVERLOADED, "", 0), StandardCharsets.UTF_8);
+        var second = field.equals("RetryInfo") ? withRetryInfo.lines().toList().getLast() : field;
+        try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = start(1, listener.getLocalPort());
+                var client = RawHttp2Connection.connect(gateway.port()).request(1, "POST", "/", true, GRPC);
+                var director = RawHttp2Connection.accept(listener)) {
+            for (int id = 1; id < 10; id += 2) {
+                if (id > 1) {
+                    time.skip(Duration.ofSeconds(1));
+                    client.request(id, "POST", "/", true, GRPC);
+                }
+                int stream = director.nextRequest().streamId();
+                director.respond(stream, 200, false, GRPC).headers(stream, true, "grpc-status: " + status, second);
+                client.response(id);
+            }
+
+            assertThat(gateway.explain("/").stages().toString().contains("the fallback of"))
+                    .isEqualTo(turns);
+        }
+    }
+
+    private TestGateway start(int directors, int port) {
+        var options = TestGatewayOptions.with().ticker(time).listener(RoutingIT.FALLBACK);
+        for (int i = 1; i < directors; i++) {
+            options.director("a" + i, port);
+        }
+        return RoutingIT.start(options, port, fallback.port(), Map.of());
+    }
+
+    private List<Integer> postEachSecond(TestGateway gateway, int count, String source) throws IOException {
+        var statuses = new ArrayList<Integer>();
+        for (int i = 0; i < count; i++) {
+            time.skip(Duration.ofSeconds(1));
+            statuses.add(post(gateway, source));
+        }
+        return statuses;
+    }
+
+    private static int post(TestGateway gateway, String source) throws IOException {
+        try (var client = RawClient.connectFrom(source, gateway.port())) {
+            return client.post("/", "data").status();
+        }
+    }
+
+    /// @param answer a status line with further fields, `reset` or `hang`
+    private static StubDirector answering(String name, AtomicReference<String> answer) {
+        return StubDirector.scripted(name, connection -> {
+            if (connection.request() != null) {
+                switch (answer.get()) {
+                    case "reset" -> connection.reset();
+                    case "hang" -> connection.awaitEnd();
+                    case String text ->
+                        connection.send("HTTP/1.1 " + text + "\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+                }
+            }
+        });
+    }
+}
