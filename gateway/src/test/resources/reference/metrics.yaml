@@ -38,6 +38,7 @@ metrics:
   process_uptime_seconds: The time since the process started.
   system_cpu_usage: The share of the processors that all processes have used lately, from 0 to 1.
   system_load_average_1m: The load average of the machine over the last minute.
+  usher_process_log_dropped_total: The number of process log lines that were dropped, because the queue was full or writing failed.
   usher_access_log_dropped_total: The number of access log lines that were dropped, because the queue was full or writing failed.
   usher_build_info: This gauge is always 1; its labels name the versions of the gateway and of Java.
   usher_bytes_total: The number of bytes received from clients and sent to them. For HTTP it counts the bodies.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.process.StartupSockets;
@@ -86,7 +87,7 @@ final class GatewayProcessLifecycle {
             handover.report(gateway.lostSinceLastScrape());
             code = takingOver ? BaseCommand.FAILED : 0;
         } finally {
-            Runtime.getRuntime().halt(code);
+            ProcessOutput.halt(code);
         }
     }
 }

@@ -4,6 +4,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.log.FatalErrors;
+import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.ApiVerbs;
@@ -64,11 +65,13 @@ public final class Usher extends BaseCommand.Group {
         var verb = arguments.length > 0 ? arguments[0] : "";
         if (verb.equals("gateway") || verb.equals("sidecar")) {
             FatalErrors.install();
+        } else if (verb.equals("quickstart")) {
+            ProcessOutput.install();
         }
         if (verb.equals("gateway")) {
             MemoryBudget.ofThisProcess().limitNetty();
         }
-        System.exit(execute(systemContext(), arguments));
+        ProcessOutput.exit(execute(systemContext(), arguments));
     }
 
     public static CommandEnvironment systemContext() {

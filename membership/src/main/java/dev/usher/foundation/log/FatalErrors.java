@@ -13,8 +13,10 @@ public final class FatalErrors {
 
     private FatalErrors() {}
 
-    /// For a service's `main`. Until [#started], whatever any thread does not catch ends the process.
+    /// For a service's `main`; also installs [ProcessOutput]. Until [#started], whatever any thread does not catch ends
+    /// the process.
     public static void install() {
+        ProcessOutput.install();
         installed = true;
         starting = true;
         Thread.setDefaultUncaughtExceptionHandler((_, problem) -> end(problem));
@@ -45,7 +47,7 @@ public final class FatalErrors {
                 problem.printStackTrace(System.err);
             }
         } finally {
-            Runtime.getRuntime().halt(1);
+            ProcessOutput.halt(1);
         }
     }
 

@@ -1,4 +1,5 @@
-/// Keeps log lines that repeat, or that others can cause, from filling the log.
+/// Keeps a log from harming its process: no thread waits for the log's reader, and lines that repeat, or that others
+/// can cause, do not fill it.
 @NullMarked
 package dev.usher.foundation.log;
 

@@ -17,10 +17,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the messages of `sd_notify(3)`; does nothing unless systemd has asked for them. The JDK has no Unix
-/// datagram sockets, so it calls the C library. *Immutable.*
+/// datagram sockets, so it calls the C library. A caller never waits for systemd. *Thread-safe.*
 ///
 /// @param socket the value of `NOTIFY_SOCKET`: a path, or an abstract name after `@`
 @SuppressWarnings("restricted")
@@ -29,6 +30,10 @@ public record SystemdNotifier(@Nullable String socket) {
     private static final Logger LOG = System.getLogger(SystemdNotifier.class.getName());
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
+    private static final int MSG_DONTWAIT = 0x40;
+
+    /// Messages that wait for room at systemd, in order. A process sends only a few in its life.
+    private static CompletableFuture<?> delayed = CompletableFuture.completedFuture(null);
 
     public static SystemdNotifier fromEnvironment() {
         return new SystemdNotifier(System.getenv("NOTIFY_SOCKET"));
@@ -52,10 +57,30 @@ public record SystemdNotifier(@Nullable String socket) {
         if (socket == null) {
             return;
         }
+        sendOrDelay(socket, message);
+    }
+
+    private static synchronized void sendOrDelay(String socket, String message) {
+        if (delayed.isDone() && trySend(socket, message, MSG_DONTWAIT) == null) {
+            return;
+        }
+        delayed = delayed.thenRunAsync(
+                () -> {
+                    var problem = trySend(socket, message, 0);
+                    if (problem != null) {
+                        LOG.log(Level.WARNING, "systemd is not notified: NOTIFY_SOCKET: {0} ({1})", socket, problem);
+                    }
+                },
+                Thread.ofPlatform().daemon().name("systemd-notify")::start);
+    }
+
+    /// Why the message was not sent, or null if it was.
+    private static @Nullable String trySend(String socket, String message, int flags) {
         try (var arena = Arena.ofConfined()) {
-            sendDatagram(address(arena, socket), arena.allocateFrom(JAVA_BYTE, bytes(message)));
+            sendDatagram(address(arena, socket), arena.allocateFrom(JAVA_BYTE, bytes(message)), flags);
+            return null;
         } catch (Throwable problem) {
-            LOG.log(Level.WARNING, "systemd is not notified: NOTIFY_SOCKET: {0} ({1})", socket, problem.getMessage());
+            return String.valueOf(problem.getMessage());
         }
     }
 
@@ -68,11 +93,11 @@ public record SystemdNotifier(@Nullable String socket) {
         return address;
     }
 
-    private static void sendDatagram(MemorySegment address, MemorySegment message) throws Throwable {
+    private static void sendDatagram(MemorySegment address, MemorySegment message, int flags) throws Throwable {
         int descriptor =
                 (int) function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT).invokeExact(AF_UNIX, SOCK_DGRAM, 0);
         long sent = (long) function("sendto", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT)
-                .invokeExact(descriptor, message, message.byteSize(), 0, address, (int) address.byteSize());
+                .invokeExact(descriptor, message, message.byteSize(), flags, address, (int) address.byteSize());
         var _ = (int) function("close", JAVA_INT, JAVA_INT).invokeExact(descriptor);
         if (sent < 0) {
             throw new IOException("expected: a Unix datagram socket that this process may write to");

@@ -2,6 +2,7 @@ package dev.usher.membership.app;
 
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.log.FatalErrors;
+import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.membership.channel.GrpcControlChannelClient;
 import dev.usher.membership.config.SidecarSettings;
@@ -47,7 +48,7 @@ public final class SidecarMain {
             System.exit(EXIT_USAGE);
         }
         FatalErrors.install();
-        System.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
+        ProcessOutput.exit(run(Path.of(args[0]), directorGiven ? args[2] : null, System.err));
     }
 
     /// Runs until SIGTERM or SIGINT, which end the process with exit code 0. Returns an exit code only when
@@ -103,7 +104,7 @@ public final class SidecarMain {
     private static void shutDown(SidecarRuntime sidecar, SidecarSettings settings) {
         SystemdNotifier.fromEnvironment().stopping(settings.drainTimeout().plus(SHUTDOWN_TIMEOUT.multipliedBy(2)));
         sidecar.stop(SHUTDOWN_TIMEOUT);
-        Runtime.getRuntime().halt(0);
+        ProcessOutput.halt(0);
     }
 
     /// Why Hazelcast cannot listen on the coordination ports, or null if it can. Checked first, since

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.quickstart;
 
+import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.cli.BaseCommand;
 import java.io.IOException;
@@ -106,6 +107,6 @@ public final class QuickstartCommand extends BaseCommand {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(failed ? FAILED : 0);
+        ProcessOutput.halt(failed ? FAILED : 0);
     }
 }

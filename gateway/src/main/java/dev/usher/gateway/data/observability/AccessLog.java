@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.log.WholeLines;
 import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import java.io.FileDescriptor;
@@ -24,7 +25,7 @@ public interface AccessLog extends AutoCloseable {
         return 0;
     }
 
-    /// Writes the queued lines, then stops.
+    /// Writes the queued lines, then stops. Lines that a stuck file or reader does not take are dropped.
     @Override
     default void close() {}
 
@@ -37,8 +38,13 @@ public interface AccessLog extends AutoCloseable {
         }
         var file = settings.file();
         return new AsynchronousAccessLog(
-                file == null ? new FileOutputStream(FileDescriptor.out)::write : new AccessLogFile(file),
+                file == null ? standardOutput() : new AccessLogFile(file),
                 settings.format(),
                 AsynchronousAccessLog.QUEUE_CAPACITY);
+    }
+
+    private static AsynchronousAccessLog.Sink standardOutput() {
+        var out = new FileOutputStream(FileDescriptor.out);
+        return (bytes, offset, length) -> WholeLines.write(out, bytes, offset, length);
     }
 }

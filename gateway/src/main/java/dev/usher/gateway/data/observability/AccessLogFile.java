@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.log.WholeLines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ final class AccessLogFile implements AsynchronousAccessLog.Sink {
     private final Path path;
     private @Nullable OutputStream out;
     private @Nullable Object fileKey;
+    private boolean regularFile;
 
     AccessLogFile(Path path) {
         this.path = path;
@@ -25,7 +27,12 @@ final class AccessLogFile implements AsynchronousAccessLog.Sink {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        currentOutput().write(bytes, offset, length);
+        var output = currentOutput();
+        if (regularFile) {
+            output.write(bytes, offset, length);
+        } else {
+            WholeLines.write(output, bytes, offset, length);
+        }
     }
 
     @Override
@@ -46,6 +53,7 @@ final class AccessLogFile implements AsynchronousAccessLog.Sink {
         var created = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         out = created;
         fileKey = currentFileKey();
+        regularFile = Files.isRegularFile(path);
         return created;
     }
 

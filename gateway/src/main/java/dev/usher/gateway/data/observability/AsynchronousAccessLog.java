@@ -1,6 +1,9 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.log.WriteProgress;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.process.LogSettings.Format;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -10,6 +13,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
@@ -28,7 +32,6 @@ final class AsynchronousAccessLog implements AccessLog {
     private static final int BUSY_BATCH = 256;
 
     private static final int IDLE_POLLS_MAX = 40;
-    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
     /// Default limit of entries that wait to be written.
     static final int QUEUE_CAPACITY = 8192;
@@ -39,10 +42,15 @@ final class AsynchronousAccessLog implements AccessLog {
     private final AccessLogRateLimiter rateLimiter = new AccessLogRateLimiter();
     private final LongAdder dropped = new LongAdder();
     private final ProblemMemory writeProblem = new ProblemMemory();
+    private final WriteProgress progress = new WriteProgress(Ticker.system());
+    private final LogThrottle dropReports = new LogThrottle(Ticker.system());
+    private final AtomicLong reportedDrops = new AtomicLong();
     private final Thread thread =
             Thread.ofPlatform().daemon().name("access-log").unstarted(this::writeUntilClosed);
     private volatile boolean asleep;
     private volatile boolean closing;
+    private volatile long linesBeingWritten;
+    private boolean failing;
     private long currentSecond;
 
     /// Takes the formatted lines, on the log's thread.
@@ -88,11 +96,19 @@ final class AsynchronousAccessLog implements AccessLog {
     public void close() {
         closing = true;
         LockSupport.unpark(thread);
-        try {
-            thread.join(CLOSE_TIMEOUT_MILLIS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        progress.await(() -> !thread.isAlive(), WriteProgress.Patience.STOP);
+        reportDrops(dropped.sum() + queue.size() + linesBeingWritten);
+    }
+
+    private void reportDrops(long total) {
+        long unreported = total - reportedDrops.getAndAccumulate(total, Math::max);
+        if (unreported > 0) {
+            LOG.log(Level.WARNING, "the access log has dropped {0,number,#} lines", unreported);
         }
+    }
+
+    private boolean hasDropsToReport() {
+        return !failing && dropped.sum() > reportedDrops.get();
     }
 
     private void writeUntilClosed() {
@@ -107,11 +123,15 @@ final class AsynchronousAccessLog implements AccessLog {
                 closeSink();
                 return;
             }
+            if (hasDropsToReport()) {
+                dropReports.log(_ -> reportDrops(dropped.sum()));
+            }
             waitForEntries(idlePolls, written < BUSY_BATCH ? SLOW_POLL_INTERVAL_NANOS : POLL_INTERVAL_NANOS);
         }
     }
 
     private void closeSink() {
+        progress.writeBegins();
         try {
             sink.close();
         } catch (IOException e) {
@@ -171,15 +191,21 @@ final class AsynchronousAccessLog implements AccessLog {
         if (lines.length() == 0) {
             return;
         }
+        linesBeingWritten = lines.lines();
+        progress.writeBegins();
         try {
             sink.write(lines.bytes(), 0, lines.length());
+            failing = false;
             writeProblem.forget();
         } catch (IOException e) {
+            failing = true;
             dropped.add(lines.lines());
             if (writeProblem.isNew(e.toString())) {
                 LOG.log(Level.WARNING, "the access log cannot be written; its lines are dropped: {0}", e.toString());
             }
         }
+        progress.writeEnded();
+        linesBeingWritten = 0;
         lines.clear();
     }
 }

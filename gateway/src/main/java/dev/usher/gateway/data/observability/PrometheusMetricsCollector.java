@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -85,6 +86,8 @@ final class PrometheusMetricsCollector {
         var dropped = counter(
                 "usher_access_log_dropped", "Access log lines dropped because the queue was full or writing failed.");
         dropped.add(meters.accessLogDropped.getAsLong(), Labels.EMPTY);
+        counter("usher_process_log_dropped", "Process log lines dropped because the queue was full or writing failed.")
+                .add(ProcessOutput.droppedLines(), Labels.EMPTY);
         gauge("usher_shedding_load", "1 while the gateway is overloaded and refuses part of its traffic, else 0.")
                 .add(meters.sheddingLoad.getAsBoolean() ? 1 : 0, Labels.EMPTY);
         var spans = counter("usher_spans", "Sampled spans of requests, by what became of them.");
