@@ -19,10 +19,14 @@ public final class ReadThreshold {
     /// whenever that is reached. The window stays enlarged, so a threshold this many times higher is set first.
     private static final int WINDOW_FACTOR = 4;
 
+    /// Only loopback has packets above jumbo frames, and there one of them can be the whole body.
+    private static final int PACKET_BYTES_MAX = 9_216;
+
     private final Channel channel;
     private boolean usable;
     private int bytes = 1;
     private int highestBytes = 1;
+    private int packetBytes = -1;
 
     public ReadThreshold(Channel channel) {
         this.channel = channel;
@@ -43,6 +47,20 @@ public final class ReadThreshold {
                 usable = false;
             }
         }
+    }
+
+    /// What one packet of the connection carries at most; 0 on loopback, and where the system does not tell.
+    public int packetBytes() {
+        if (packetBytes < 0) {
+            try {
+                var info = channel instanceof EpollSocketChannel socket ? socket.tcpInfo() : null;
+                long size = info == null ? 0 : Math.max(info.sndMss(), info.advmss());
+                packetBytes = size > PACKET_BYTES_MAX ? 0 : (int) size;
+            } catch (ChannelException closedOrUnsupported) {
+                packetBytes = 0;
+            }
+        }
+        return packetBytes;
     }
 
     /// What has been gathered is read soon.

@@ -32,6 +32,8 @@ final class BodyGatherer {
         // TLS may hold a part of the body in an incomplete record, so all that was read counts as body.
         long unread = body.receivedBytes() + body.remaining() - (reads.totalBytes() - bytesBeforeRequest);
         long owed = pipelining || body.hasUnknownLength() ? 0 : Math.min(unread, body.remaining());
+        // A sender without TCP_NODELAY holds its last packet back until the one before it was read and acknowledged.
+        owed -= owed < BYTES_MIN ? 0 : threshold.packetBytes();
         if (owed < BYTES_MIN) {
             threshold.clear();
             return false;

@@ -11,6 +11,7 @@ import dev.usher.gateway.data.relay.http.h2.Http2DownstreamHandler;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.QuickAcknowledgement;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -237,6 +238,9 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         stream().onReadComplete();
+        if (state == DownstreamState.BODY || state == DownstreamState.HEAD && !input.isEmpty()) {
+            QuickAcknowledgement.send(ctx.channel());
+        }
         ctx.fireChannelReadComplete();
     }
 

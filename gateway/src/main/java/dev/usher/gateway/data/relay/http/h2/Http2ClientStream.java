@@ -147,6 +147,14 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         return grpc ? GrpcMessagePosition.remaining(grpcRequestPosition) : Math.max(0, contentLength - receivedBytes);
     }
 
+    /// Whether more must come before the Director can answer. A gRPC stream may rest between two messages.
+    boolean isWithinRequest() {
+        return !closed()
+                && !remoteEnded()
+                && (GrpcMessagePosition.messages(grpcRequestPosition) < 2
+                        || !GrpcMessagePosition.atBoundary(grpcRequestPosition));
+    }
+
     private Http2Exception malformedBody() {
         return Http2Exception.streamError(
                 id, Http2Error.PROTOCOL_ERROR, "body: other than the %s bytes of content-length", contentLength);

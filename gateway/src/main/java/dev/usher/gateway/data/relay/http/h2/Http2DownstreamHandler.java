@@ -14,6 +14,7 @@ import dev.usher.gateway.data.relay.http.h2.frame.Http2FrameWriter;
 import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import dev.usher.gateway.data.relay.socket.QuickAcknowledgement;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -86,7 +87,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
 
     private boolean lastGoAwaySent;
 
-    /// The stream whose body went on last in this turn of reading.
+    /// The stream whose body began or went on last in this turn of reading.
     @Nullable
     Http2ClientStream lastUpload;
 
@@ -157,6 +158,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     public void channelReadComplete(ChannelHandlerContext ctx) {
         super.channelReadComplete(ctx);
         Objects.requireNonNull(gatherer).await(lastUpload == null ? 0 : lastUpload.owedBytes());
+        if (lastUpload != null && lastUpload.isWithinRequest()) {
+            QuickAcknowledgement.send(ctx.channel());
+        }
         lastUpload = null;
     }
 
@@ -205,6 +209,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         }
         var stream = new Http2ClientStream(streamId, this, context, loop.lastNanos());
         streams.put(streamId, stream);
+        lastUpload = endStream ? lastUpload : stream;
         try {
             return stream.start(parseResult, countRequest(), endStream);
         } catch (RuntimeException | OutOfMemoryError error) {

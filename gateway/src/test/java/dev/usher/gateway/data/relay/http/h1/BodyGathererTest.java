@@ -8,6 +8,7 @@ import dev.usher.gateway.data.relay.http.exchange.ClientReads;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +45,15 @@ class BodyGathererTest {
 
         gatherer.onRequestEnd(false);
         assertThat(gatherer.await(body)).isTrue();
+    }
+
+    /// A sender without `TCP_NODELAY` may hold it back until the packet before it was read and acknowledged.
+    @Test
+    void theLastPacketIsNotWaitedFor() {
+        gatherer.await(ProxiedMessageBody.ofLength(50_000));
+
+        assertThat(client.config().getOption(new IntegerUnixChannelOption("SO_RCVLOWAT", 1, 18)))
+                .isEqualTo(50_000 - (int) client.tcpInfo().sndMss());
     }
 
     @Test
