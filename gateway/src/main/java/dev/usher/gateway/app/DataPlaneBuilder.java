@@ -17,6 +17,7 @@ import dev.usher.gateway.data.loop.EventLoopWatchdog;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.spool.SpoolOwner;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -136,6 +137,6 @@ final class DataPlaneBuilder {
                 new HeapUsage(context.ticker())::exceeds,
                 settings.explainHistory(),
                 tracer,
-                settings.dataDir());
+                new SpoolOwner(settings.name(), settings.dataDir(), context.file()));
     }
 }

@@ -75,8 +75,14 @@ final class Gateway {
         // Each health check cancels a timer, which would otherwise still wake the thread.
         scheduler.setRemoveOnCancelPolicy(true);
         var timers = new AlignedTimers(Timers.on(scheduler), ticker);
-        var context =
-                new StartupContext(() -> configuration, startupSockets, new SnapshotHolder(), ticker, timers, stops);
+        var context = new StartupContext(
+                options.fileWatcher().file(),
+                () -> configuration,
+                startupSockets,
+                new SnapshotHolder(),
+                ticker,
+                timers,
+                stops);
 
         // What the others use, and what lasts until they have stopped.
         this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);

@@ -6,6 +6,7 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import java.nio.file.Path;
 import java.util.Deque;
 import java.util.function.Supplier;
 
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
 /// @param inUse gives the configuration, which a reload replaces
 /// @param stops what stops each component that was started, the last one first
 record StartupContext(
+        Path file,
         Supplier<GatewayConfiguration> inUse,
         StartupSockets startupSockets,
         SnapshotHolder snapshots,

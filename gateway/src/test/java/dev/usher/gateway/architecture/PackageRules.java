@@ -79,7 +79,7 @@ record PackageRules(String root) {
             dataPlane("upstream", "balance environment ingress relay state tls traffic"),
             dataPlane("traffic", "state"),
             dataPlane("decision", "state"),
-            dataPlane("environment", "ingress observability state tracing"),
+            dataPlane("environment", "ingress observability spool state tracing"),
             Map.entry("gateway.data.server", List.of("gateway.core", "gateway.data", "foundation.time")),
             Map.entry(
                     "gateway.control.store",

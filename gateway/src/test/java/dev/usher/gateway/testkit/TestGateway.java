@@ -29,6 +29,7 @@ import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.spool.SpoolOwner;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -118,7 +119,7 @@ public final class TestGateway implements AutoCloseable {
                                 _ -> options.heapFull.get(),
                                 options.explainHistory,
                                 options.tracer,
-                                options.dataDir)),
+                                new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")))),
                 new NettyResources(
                         acceptors,
                         eventLoops,

@@ -34,8 +34,9 @@ public record StartupSockets(
                     predecessor);
         }
         if (Files.exists(socket) && new CommandSocketClient(socket).exists()) {
-            throw new IOException("gateway " + configuration.gateway().name() + " runs already, and listens on "
-                    + socket + " (expected: --takeover to replace it, or another gateway.name)");
+            throw new IOException(
+                    "gateway " + configuration.gateway().name() + " runs already, and listens on " + socket
+                            + " (expected: --takeover to replace it; a second gateway needs a gateway.data_dir of its own, and shares no spool.dir)");
         }
         if (takeover) {
             LOG.log(

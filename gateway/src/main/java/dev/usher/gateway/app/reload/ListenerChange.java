@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.spool.SpoolOwner.ForeignSpoolException;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
@@ -152,6 +153,8 @@ public final class ListenerChange {
         try {
             return dependencies.dataPlane.bind(
                     settings, listener.certificates, findEnding(old -> passesSocketTo(old.settings(), settings)));
+        } catch (ForeignSpoolException cause) {
+            throw new IOException("listener " + settings.name() + ": " + cause.getMessage(), cause);
         } catch (IOException cause) {
             throw new IOException(
                     "listener " + settings.name() + ": " + settings.address() + " (" + cause.getMessage() + ")", cause);

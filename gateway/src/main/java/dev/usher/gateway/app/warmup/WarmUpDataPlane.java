@@ -21,6 +21,7 @@ import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.DataPlane;
+import dev.usher.gateway.data.spool.SpoolOwner;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
@@ -130,7 +131,11 @@ final class WarmUpDataPlane implements AutoCloseable {
         var meters = new GatewayMeters(
                 "warm-up", snapshots, directors, new DeviceAccounts(settings.deviceAccounts(), ticker));
         var options = new DataPlaneOptions(
-                settings.loadShedding(), _ -> false, settings.explainHistory(), null, settings.dataDir());
+                settings.loadShedding(),
+                _ -> false,
+                settings.explainHistory(),
+                null,
+                new SpoolOwner(settings.name(), settings.dataDir(), Path.of("warm-up")));
         var dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options),

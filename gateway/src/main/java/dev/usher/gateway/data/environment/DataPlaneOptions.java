@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.environment;
 
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
+import dev.usher.gateway.data.spool.SpoolOwner;
 import dev.usher.gateway.data.tracing.RequestTracer;
-import java.nio.file.Path;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,4 +16,4 @@ public record DataPlaneOptions(
         IntPredicate heapExceedsPercent,
         int explainHistory,
         @Nullable RequestTracer tracer,
-        Path dataDir) {}
+        SpoolOwner spoolOwner) {}

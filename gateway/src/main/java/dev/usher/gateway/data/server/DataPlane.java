@@ -84,7 +84,7 @@ public final class DataPlane {
         this.http = new HttpPipeline(admission, loops, shared);
         this.tcp = new TcpPipeline(admission, loops, shared.ticker());
         this.refusals = new DecisionHistory(shared.options().explainHistory());
-        this.spools = new Spools(shared.options().dataDir(), new SecureRandom(), spool -> listenerOf(spool) != null);
+        this.spools = new Spools(shared.options().spoolOwner(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
         shared.meters().spools(spools::statuses, shared.ticker());
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
@@ -122,7 +122,7 @@ public final class DataPlane {
     ///
     /// @param certificates null for a listener without TLS
     /// @param predecessor has the same address, and passes its socket on; null to bind one
-    /// @throws IOException when the address cannot be bound
+    /// @throws IOException when the address cannot be bound, or the spool belongs to another gateway
     public BoundListener bind(
             ListenerSettings settings,
             @Nullable ReloadableCertificates certificates,

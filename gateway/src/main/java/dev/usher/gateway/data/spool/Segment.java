@@ -3,7 +3,9 @@ package dev.usher.gateway.data.spool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +31,25 @@ final class Segment {
     @Nullable
     ByteBuffer unwritten;
 
+    /// Null unless a sync has failed.
+    @Nullable
+    UnsyncedTail unsyncedTail;
+
     /// How many of its messages newer ones can no longer overtake.
     int deliveredMessages;
 
+    private final Reader reader;
+    private Position synced = new Position(0, 0);
     private Position confirmed = START;
     private Position read = START;
 
     /// A Director may have got the records before this offset.
     private int sentOffset;
+
+    interface Reader {
+        /// Fewer bytes if the file ends before, and none if it is missing.
+        ByteBuffer read(Path file, long offset, int length) throws IOException;
+    }
 
     /// @param messages how many lie before `offset`
     record Position(int offset, int messages) {}
@@ -53,31 +66,44 @@ final class Segment {
         }
     }
 
-    Segment(SegmentName name, long marker, boolean adopted) {
+    Segment(SegmentName name, long marker, boolean adopted, Reader reader) {
+        this.reader = reader;
         this.name = name;
         this.marker = marker;
         this.adopted = adopted;
     }
 
-    /// Reads only the ends of the file, unless its tail is cut.
+    /// Reads only the ends of the file, unless its tail is cut. A file that is missing was cut to nothing.
     ///
     /// @throws IOException also if it has a newer format
-    static Segment open(SegmentName name) throws IOException {
+    static Segment open(SegmentName name, Reader reader) throws IOException {
         var file = name.file();
-        var header = SegmentFormat.readFileHeader(SpoolFiles.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
+        var header = SegmentFormat.readFileHeader(reader.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
         if (header != null && header.version() != SegmentFormat.VERSION) {
             throw new NewerFormatException(file, header.version());
         }
         // Before the size, as a gateway may be appending.
         var cursor = readCursor(name);
-        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true);
-        segment.bytes = (int) Math.min(Files.size(file), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
-        segment.newestMillis = Files.getLastModifiedTime(file).toMillis();
+        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true, reader);
+        segment.readAttributes();
         segment.oldestMillis = segment.newestMillis;
         segment.countMessages();
         segment.applyCursor(cursor);
         segment.findOldest();
         return segment;
+    }
+
+    private void readAttributes() throws IOException {
+        try {
+            var attributes = Files.readAttributes(name.file(), BasicFileAttributes.class);
+            bytes = (int) Math.min(attributes.size(), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
+            newestMillis = attributes.lastModifiedTime().toMillis();
+        } catch (IOException failure) {
+            if (!(failure instanceof NoSuchFileException || SpoolFiles.isDamage(failure))) {
+                throw failure;
+            }
+            newestMillis = name.cursorFile().toFile().lastModified();
+        }
     }
 
     /// Empty if it cannot be read, which must not hold the segment back.
@@ -111,7 +137,7 @@ final class Segment {
             if (written > messages) {
                 // The file was cut. One missing byte stands for the rest, so that the replay counts the loss.
                 messages = written;
-                bytes = Math.max(bytes, confirmed.offset) + 1;
+                bytes = Math.max(bytes, confirmed.offset) + (written > confirmed.messages ? 1 : 0);
             }
             deliveredMessages = confirmed.messages;
         }
@@ -145,6 +171,37 @@ final class Segment {
 
     boolean isConfirmed() {
         return confirmed.offset >= bytes;
+    }
+
+    Position end() {
+        return new Position(bytes, messages);
+    }
+
+    /// False while some of it is only in memory or in the kernel's cache, and has to be written again.
+    boolean isWritten() {
+        return unwritten == null && unsyncedTail == null;
+    }
+
+    boolean isSynced() {
+        return synced.offset >= bytes;
+    }
+
+    int unsyncedMessages() {
+        return messages - Math.max(synced.messages, confirmed.messages);
+    }
+
+    void onSynced(Position end) {
+        synced = end;
+        if (unsyncedTail != null) {
+            unsyncedTail = null;
+            name.unsyncedFile().toFile().delete();
+        }
+    }
+
+    void onSyncFailed() {
+        if (unsyncedTail == null && !isConfirmed()) {
+            unsyncedTail = UnsyncedTail.create(name, synced.offset);
+        }
     }
 
     boolean hasUnread() {
@@ -190,11 +247,6 @@ final class Segment {
         return new Part(batches, end, Math.max(0, end.messages - Math.max(read.messages, confirmed.messages) - intact));
     }
 
-    /// Stands for the next bytes if the disk cannot read them. Their messages are counted with the next record.
-    Part unreadablePart() {
-        return parse(ByteBuffer.allocate(READ_BYTES), read.offset + READ_BYTES >= bytes);
-    }
-
     void advancePast(Part part) {
         read = part.end;
         sentOffset = Math.max(sentOffset, read.offset);
@@ -203,7 +255,7 @@ final class Segment {
     /// Returns how many more messages are confirmed now.
     int confirm(Position end) {
         int before = confirmed.messages;
-        confirmed = end.offset > confirmed.offset ? end : confirmed;
+        confirmed = new Position(Math.max(confirmed.offset, end.offset), Math.max(before, end.messages));
         deliveredMessages = Math.max(deliveredMessages, confirmed.messages);
         return confirmed.messages - before;
     }
@@ -215,6 +267,7 @@ final class Segment {
 
     void delete() throws IOException {
         if (unwritten == null) {
+            Files.deleteIfExists(name.unsyncedFile());
             Files.deleteIfExists(name.file());
             Files.deleteIfExists(name.cursorFile());
         }
@@ -222,6 +275,11 @@ final class Segment {
 
     private ByteBuffer bytesAt(int offset, int lengthMax) throws IOException {
         int length = Math.clamp((long) bytes - offset, 0, lengthMax);
-        return unwritten == null ? SpoolFiles.read(name.file(), offset, length) : unwritten.slice(offset, length);
+        if (unwritten != null) {
+            return unwritten.slice(offset, length);
+        }
+        return unsyncedTail == null
+                ? reader.read(name.file(), offset, length)
+                : unsyncedTail.read(reader, offset, length);
     }
 }

@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,11 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The segments of one queue that this process owns, in their order. *Confined to the spool's thread.*
 final class SegmentList {
-    /// A part of a file that the disk has failed to read so often counts as damaged.
-    private static final int READ_ATTEMPTS_MAX = 50;
-
-    /// For so many attempts, one a second, a segment that cannot be opened holds later ones back.
-    private static final int OPEN_ATTEMPTS_MAX = 300;
+    /// For so many seconds a segment that cannot be opened holds later ones back.
+    private static final int HOLD_SECONDS_MAX = 300;
 
     final SegmentWriter writer;
 
@@ -28,8 +24,9 @@ final class SegmentList {
 
     private final NavigableMap<Path, Segment> segments = new TreeMap<>();
     private final SpoolDisk disk;
-    private final Map<SegmentName, Long> failedOpens = new HashMap<>();
-    private int failedReads;
+
+    /// For each segment that could not be opened or read the last time, the second of its first failure.
+    private final Map<SegmentName, Long> failingSince = new HashMap<>();
 
     SegmentList(SpoolDisk disk, String queue) {
         this.disk = disk;
@@ -51,6 +48,10 @@ final class SegmentList {
             return;
         }
         segments.put(name.file(), segment);
+        segment.unsyncedTail = UnsyncedTail.find(name);
+        if (segment.unsyncedTail != null && disk.writeFault == null) {
+            disk.onWriteFailed(name.file(), new IOException("an earlier process could not sync " + name.file()));
+        }
         disk.usedBytes.addAndGet(segment.bytes);
         disk.adopted += segment.unconfirmedMessages();
         writer.endSegment();
@@ -58,48 +59,54 @@ final class SegmentList {
 
     private Segment open(SegmentName name) throws IOException {
         try {
-            return Segment.open(name);
+            var segment = Segment.open(name, disk.reader);
+            failingSince.remove(name);
+            return segment;
         } catch (IOException failure) {
-            // The order is not worth new messages, which a full spool would lose.
-            boolean givesUp = failure instanceof Segment.NewerFormatException || disk.usedBytes.get() >= disk.sizeBytes;
-            if (failedOpens.merge(name, givesUp ? OPEN_ATTEMPTS_MAX : 1L, Long::sum) < OPEN_ATTEMPTS_MAX) {
+            if (!(failure instanceof Segment.NewerFormatException) && holdsLaterOnesBack(name)) {
                 firstAwaited = name.file();
             }
             throw failure;
         }
     }
 
+    /// The order is not worth new messages, which a full spool would lose.
+    private boolean holdsLaterOnesBack(SegmentName failed) {
+        if (disk.usedBytes.get() >= disk.sizeBytes) {
+            failingSince.put(failed, disk.seconds - HOLD_SECONDS_MAX);
+        }
+        return disk.seconds - failingSince.computeIfAbsent(failed, _ -> disk.seconds) < HOLD_SECONDS_MAX;
+    }
+
     /// Null if there is nothing to read now.
     ///
     /// @param consume false to get the same batches again with the next read, unless there are none
     @Nullable
-    SpoolChunk read(boolean consume) throws IOException {
+    SpoolChunk read(boolean consume) {
         for (var segment : (firstAwaited == null ? segments : segments.headMap(firstAwaited)).values()) {
-            if (segment.hasUnread()) {
-                var part = peek(segment);
-                if (consume || part.batches().isEmpty()) {
-                    segment.advancePast(part);
-                    segment.saveCursor();
+            if (!segment.hasUnread()) {
+                continue;
+            }
+            try {
+                return read(segment, consume);
+            } catch (IOException failure) {
+                // Damage is skipped within seconds, so only a file that cannot be opened is passed over.
+                if (SpoolFiles.isDamage(failure) || holdsLaterOnesBack(segment.name)) {
+                    return null;
                 }
-                return new SpoolChunk(part.batches(), new SpoolChunk.Receipt(segment, part));
             }
         }
         return null;
     }
 
-    private Segment.Part peek(Segment segment) throws IOException {
-        try {
-            var part = segment.peek();
-            failedReads = 0;
-            return part;
-        } catch (IOException failure) {
-            // A file that cannot be opened, for lack of permissions or descriptors, is not damaged.
-            if (failure instanceof FileSystemException || ++failedReads < READ_ATTEMPTS_MAX) {
-                throw failure;
-            }
-            failedReads = 0;
-            return segment.unreadablePart();
+    private SpoolChunk read(Segment segment, boolean consume) throws IOException {
+        var part = segment.peek();
+        failingSince.remove(segment.name);
+        if (consume || part.batches().isEmpty()) {
+            segment.advancePast(part);
+            segment.saveCursor();
         }
+        return new SpoolChunk(part.batches(), new SpoolChunk.Receipt(segment, part));
     }
 
     void confirm(List<SpoolChunk.Receipt> receipts) {

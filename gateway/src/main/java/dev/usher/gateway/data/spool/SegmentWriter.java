@@ -122,7 +122,7 @@ final class SegmentWriter {
 
     private Segment newSegment() {
         var name = disk.locks.nextName(queue);
-        return new Segment(name, name.marker(), false);
+        return new Segment(name, name.marker(), false, disk.reader);
     }
 
     private ByteBuffer encode(Segment segment) {
@@ -141,11 +141,13 @@ final class SegmentWriter {
     private boolean tryWrite(Segment segment, int offset, ByteBuffer bytes) {
         var file = segment.name.file();
         try {
-            SpoolFiles.write(file, offset, bytes);
-            disk.unsynced.addAll(offset == 0 ? List.of(file, disk.folder.resolve(queue), disk.folder) : List.of(file));
+            disk.storage.write(file, offset, bytes);
+            if (offset == 0) {
+                disk.unsyncedFolders.addAll(List.of(disk.folder.resolve(queue), disk.folder));
+            }
             return true;
         } catch (IOException failure) {
-            disk.writeFault = disk.report(failure);
+            disk.onWriteFailed(file, failure);
             removeFrom(file, offset);
             return false;
         }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.spool;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.spool.SpoolOwner.ForeignSpoolException;
 import dev.usher.gateway.data.state.MessageLedger;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The spool of one listener: a queue for each target, so that one which is away holds up no other. It outlasts
 /// reloads, and adopts the segments of processes that have ended. *Thread-safe:* one thread does all disk access.
 public final class Spool {
+    private static final System.Logger LOG = System.getLogger(Spool.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration SOCKETS_POLL = Duration.ofMillis(2);
@@ -32,7 +33,8 @@ public final class Spool {
     /// At most one for each target that the listener has had.
     private final Map<String, SpoolQueue> queues = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean syncing = new AtomicBoolean();
+    private final SpoolSync sync;
+    private volatile @Nullable ForeignSpoolException refusal;
     private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
     private long foreignBytes;
     /// The counts that the ledger knows.
@@ -45,15 +47,24 @@ public final class Spool {
     ///
     /// @param random must be unpredictable
     /// @param onLost gets the number of appended messages that are lost, on any thread
-    public Spool(SpoolFolder folder, long sizeBytes, RandomGenerator random, LongConsumer onLost) {
+    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random, LongConsumer onLost) {
+        this(folder, new SpoolLocks(folder.path(), gateway, random), SpoolStorage.FILES, sizeBytes, onLost);
+        Timers.on(disk.thread).every(PERIOD, () -> disk.runNow(() -> checkAnd(sync::start)));
+    }
+
+    /// Checks and syncs only in [#refresh].
+    Spool(SpoolFolder folder, SpoolLocks locks, SpoolStorage storage, long sizeBytes, LongConsumer onLost) {
         this.folder = folder;
-        this.disk = new SpoolDisk(folder.path(), random, onLost, this::publish);
+        this.disk = new SpoolDisk(folder.path(), locks, storage, onLost, this::publish);
+        this.sync = new SpoolSync(disk, queues.values());
         resize(sizeBytes);
-        refresh();
-        Timers.on(disk.thread).every(PERIOD, () -> {
-            disk.runNow(this::check);
-            syncInBackground();
-        });
+        disk.run(() -> checkAnd(() -> {})).join();
+    }
+
+    /// Null unless it belongs to another gateway; then it neither writes nor replays.
+    @Nullable
+    ForeignSpoolException refusal() {
+        return refusal;
     }
 
     /// Keeps the ledger of its listener up to date, which must be the same one with each call.
@@ -78,7 +89,6 @@ public final class Spool {
         var now = counts;
         long appended =
                 queues().stream().mapToLong(SpoolQueue::appendedMessages).sum();
-        var writeFault = disk.writeFault;
         return new SpoolStatus(
                 folder.listener(),
                 folder.protocol(),
@@ -94,7 +104,7 @@ public final class Spool {
                 now.replayed,
                 now.damaged,
                 now.abandoned + disk.refused.get(),
-                writeFault == null ? disk.otherFault : writeFault);
+                disk.fault());
     }
 
     /// Whether an earlier process that still runs has messages here.
@@ -130,41 +140,66 @@ public final class Spool {
         if (disk.thread.isShutdown()) {
             return;
         }
-        disk.run(this::writeAndUnlock)
-                .completeOnTimeout(null, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        boolean inTime = disk.run(this::writeAndUnlock)
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
+        if (!inTime) {
+            warn("its newest messages may be lost: the disk has not answered for " + CLOSE_TIMEOUT.toSeconds() + " s");
+        }
         disk.thread.shutdown();
     }
 
     private void writeAndUnlock() throws IOException {
-        for (var queue : queues()) {
-            queue.write();
-            queue.segments.writer.retry();
+        if (disk.locks.isOpen()) {
+            queues().forEach(SpoolQueue::write);
+            sync.syncNow();
+            if (disk.writeFault != null) {
+                sync.syncNow();
+            }
         }
         disk.abandoned =
                 queues().stream().mapToLong(SpoolQueue::appendedMessages).sum() - disk.written;
         disk.reportLoss(disk.abandoned, "they could not be written before the shutdown");
+        long unsynced = sync.unsyncedMessages();
+        if (unsynced > 0) {
+            warn(unsynced + " messages may be lost: they could not be synced before the shutdown; the next process"
+                    + " writes them again, and counts those that it cannot read");
+        }
         disk.closed = true;
         disk.locks.close();
-        sync();
+    }
+
+    private void warn(String text) {
+        LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder.path(), text);
     }
 
     /// Does now what is otherwise done once a second, and waits for it.
     void refresh() {
-        disk.run(this::check).join();
+        disk.run(() -> checkAnd(sync::syncNow)).join();
     }
 
-    private void check() throws IOException {
+    private void checkAnd(Runnable syncStep) throws IOException {
+        disk.seconds++;
+        disk.reader.onSecond();
         try {
             disk.locks.open();
+            refusal = null;
         } catch (IOException failure) {
-            disk.writeFault = disk.report(failure);
+            refusal = failure instanceof ForeignSpoolException foreign ? foreign : null;
+            // A refusal at the start is the caller's to report.
+            disk.writeFault = refusal != null && disk.seconds == 1 ? refusal.getMessage() : disk.report(failure);
             return;
         }
-        if (queues().stream().allMatch(queue -> queue.segments.writer.retry())) {
-            disk.writeFault = null;
-        }
         queues().forEach(SpoolQueue::write);
+        try {
+            adoptSegments();
+        } finally {
+            syncStep.run();
+        }
+    }
+
+    private void adoptSegments() throws IOException {
         var names = SpoolFiles.segments(folder.path());
         boolean gained = false;
         for (var name : names) {
@@ -211,26 +246,5 @@ public final class Spool {
             reported = now;
         }
         counts = now;
-    }
-
-    /// A busy disk takes seconds to sync, in which writing must go on.
-    private void syncInBackground() {
-        if (!disk.unsynced.isEmpty() && syncing.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("spool-sync").start(() -> {
-                sync();
-                syncing.set(false);
-            });
-        }
-    }
-
-    private synchronized void sync() {
-        for (var path : List.copyOf(disk.unsynced)) {
-            disk.unsynced.remove(path);
-            try {
-                SpoolFiles.sync(path);
-            } catch (IOException failure) {
-                disk.otherFault = disk.report(failure);
-            }
-        }
     }
 }

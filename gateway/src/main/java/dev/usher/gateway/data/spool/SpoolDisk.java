@@ -2,16 +2,18 @@ package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the queues of one spool share: the thread, the limits and the counts. *Confined to that thread,* except the
@@ -25,8 +27,12 @@ final class SpoolDisk {
     /// How far a shutdown may exceed the size, so as not to lose what was accepted.
     private static final long RESERVE_BYTES = 256 << 20;
 
+    private static final int LOGGED_FAULTS_MAX = 4096;
+
     final Path folder;
     final SpoolLocks locks;
+    final SpoolStorage storage;
+    final DamageSkippingReader reader;
     final ScheduledExecutorService thread;
     final AtomicLong pendingBytes = new AtomicLong();
     final AtomicLong usedBytes = new AtomicLong();
@@ -34,11 +40,20 @@ final class SpoolDisk {
     /// Messages that were never appended, for lack of room.
     final AtomicLong refused = new AtomicLong();
 
-    final Set<Path> unsynced = ConcurrentHashMap.newKeySet();
+    final Set<Path> unsyncedFolders = new HashSet<>();
     volatile long sizeBytes;
 
     /// Why nothing can be written; null if it can.
     volatile @Nullable String writeFault;
+
+    /// Where the last write or sync failed, and so where the next one has to succeed.
+    Path faultyFolder;
+
+    /// Whether to find out if the disk takes writes, although none has failed.
+    boolean probeWanted;
+
+    /// How often the folder was checked, which is done once a second.
+    long seconds;
 
     /// Any other failure, until the next look at the folder.
     volatile @Nullable String otherFault;
@@ -58,15 +73,18 @@ final class SpoolDisk {
     private final Runnable afterTask;
     private @Nullable ByteBuffer buffer;
     private boolean loggedFull;
-    private volatile @Nullable String loggedFault;
+    private final Set<String> loggedFaults = new HashSet<>();
 
     interface Task {
         void run() throws IOException;
     }
 
-    SpoolDisk(Path folder, RandomGenerator random, LongConsumer onLost, Runnable afterTask) {
+    SpoolDisk(Path folder, SpoolLocks locks, SpoolStorage storage, LongConsumer onLost, Runnable afterTask) {
         this.folder = folder;
-        this.locks = new SpoolLocks(folder, random);
+        this.faultyFolder = folder;
+        this.locks = locks;
+        this.storage = storage;
+        this.reader = new DamageSkippingReader(this);
         this.onLost = onLost;
         this.afterTask = afterTask;
         var executor = new ScheduledThreadPoolExecutor(
@@ -130,11 +148,34 @@ final class SpoolDisk {
         return buffer.clear();
     }
 
-    /// Logs a failure unless it is the same as the last, and returns its description.
+    /// Only [SpoolSync] ends the fault.
+    void onWriteFailed(Path path, IOException failure) {
+        faultyFolder = Files.isDirectory(path) ? path : Objects.requireNonNull(path.getParent());
+        writeFault = report(failure);
+    }
+
+    void onRepaired() {
+        writeFault = null;
+        loggedFaults.clear();
+        LOG.log(System.Logger.Level.INFO, "spool {0}: the disk takes writes again", folder);
+    }
+
+    /// Null if there is none.
+    @Nullable
+    String fault() {
+        return Stream.of(writeFault, otherFault, reader.fault)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Logs a failure unless it was logged lately, and returns its description.
     String report(IOException failure) {
         var fault = SpoolFiles.describe(failure);
-        if (!fault.equals(loggedFault)) {
-            loggedFault = fault;
+        if (loggedFaults.size() >= LOGGED_FAULTS_MAX) {
+            loggedFaults.clear();
+        }
+        if (loggedFaults.add(fault)) {
             LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder, fault);
         }
         return fault;

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -21,6 +22,12 @@ import java.util.Set;
 final class SpoolFiles {
     /// The JDK copies each call through direct memory, of which Netty leaves little.
     private static final int CALL_BYTES_MAX = 256 << 10;
+
+    /// EIO, EUCLEAN and EBADMSG, which the JDK gives only as text.
+    private static final Set<String> DAMAGE = Set.of("Input/output error", "Structure needs cleaning", "Bad message");
+
+    /// EINVAL and ENOTSUP.
+    private static final Set<String> UNSUPPORTED = Set.of("Invalid argument", "Operation not supported");
 
     private SpoolFiles() {}
 
@@ -70,7 +77,18 @@ final class SpoolFiles {
             channel.force(false);
         } catch (NoSuchFileException _) {
             // It was replayed meanwhile.
+        } catch (IOException failure) {
+            // Some file systems cannot sync folders, which is no fault that could ever end.
+            if (!UNSUPPORTED.contains(String.valueOf(failure.getMessage()))) {
+                throw failure;
+            }
         }
+    }
+
+    /// Whether a read failed for the file's content, and not for lack of permissions or descriptors.
+    static boolean isDamage(IOException failure) {
+        return !(failure instanceof FileSystemException unopened)
+                || DAMAGE.contains(String.valueOf(unopened.getReason()));
     }
 
     /// Sorted by name; empty if `folder` is none.
@@ -85,13 +103,14 @@ final class SpoolFiles {
         }
     }
 
-    /// The segments of all queues of a spool, each queue's in their order.
+    /// The segments of all queues of a spool, each queue's in their order; also those of which only the cursor is left.
     static List<SegmentName> segments(Path spool) throws IOException {
         var found = new ArrayList<SegmentName>();
         for (var queue : list(spool)) {
             list(queue).stream()
                     .map(SegmentName::parse)
                     .filter(Objects::nonNull)
+                    .distinct()
                     .forEach(found::add);
         }
         return found;

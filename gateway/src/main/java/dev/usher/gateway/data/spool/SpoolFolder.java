@@ -7,7 +7,6 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolStatus;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,11 +70,12 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
         for (var name : SpoolFiles.segments(path)) {
             bytes += name.file().toFile().length();
             try {
-                var segment = Segment.open(name);
-                messages += segment.unconfirmedMessages();
-                oldest = Math.min(oldest, segment.oldestMillis);
-            } catch (NoSuchFileException _) {
-                // A gateway has replayed it meanwhile.
+                var segment = Segment.open(name, SpoolFiles::read);
+                // A gateway may have replayed it meanwhile.
+                if (Files.exists(name.file())) {
+                    messages += segment.unconfirmedMessages();
+                    oldest = Math.min(oldest, segment.oldestMillis);
+                }
             } catch (IOException failure) {
                 fault = SpoolFiles.describe(failure);
             }
@@ -106,16 +106,13 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
     public long forEachBatch(BiConsumer<String, SpoolBatch> visitor) throws IOException {
         long damaged = 0;
         for (var name : SpoolFiles.segments(path)) {
-            try {
-                var segment = Segment.open(name);
-                while (segment.hasUnread()) {
-                    var part = segment.peek();
-                    segment.advancePast(part);
-                    damaged += Files.exists(name.file()) ? part.damagedMessages() : 0;
-                    part.batches().forEach(batch -> visitor.accept(name.queue(), batch));
-                }
-            } catch (NoSuchFileException _) {
-                // A gateway has replayed it meanwhile.
+            var segment = Segment.open(name, DamageSkippingReader::readAtOnce);
+            while (segment.hasUnread()) {
+                var part = segment.peek();
+                segment.advancePast(part);
+                // A gateway may have replayed it meanwhile.
+                damaged += Files.exists(name.file()) ? part.damagedMessages() : 0;
+                part.batches().forEach(batch -> visitor.accept(name.queue(), batch));
             }
         }
         return damaged;

@@ -6,9 +6,11 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,14 @@ final class SpoolLocks {
     /// Locked by the process that reads the listener's UDP sockets. Generations begin after it.
     private static final long SOCKETS = 0;
 
+    /// Locked while a process checks and records the owner, so that only one of two new gateways gets the spool.
+    private static final long CLAIM = 1L << 40;
+
+    private static final int CLAIM_ATTEMPTS_MAX = 2500;
+    private static final Duration CLAIM_PAUSE = Duration.ofMillis(2);
+
     private final Path folder;
+    private final SpoolOwner gateway;
     private final RandomGenerator random;
     private final Map<Long, FileLock> held = new HashMap<>();
     private @Nullable FileChannel file;
@@ -26,18 +35,46 @@ final class SpoolLocks {
     /// Of new segments; 0 until one is locked.
     private long generation;
     private long number;
+    private boolean recordedOwner;
 
-    SpoolLocks(Path folder, RandomGenerator random) {
+    SpoolLocks(Path folder, SpoolOwner gateway, RandomGenerator random) {
+        this.gateway = gateway;
         this.folder = folder;
         this.random = random;
     }
 
-    /// Takes a generation above those of all segments and all running processes, unless it has one.
+    /// Makes the spool this gateway's, and takes a generation, unless it has one.
+    ///
+    /// @throws SpoolOwner.ForeignSpoolException if the spool belongs to another gateway
     void open() throws IOException {
         if (generation > 0) {
             lockAgainIfDeleted();
+            recordedOwner = recordedOwner && SpoolOwner.isRecorded(folder) || gateway.tryRecord(folder);
             return;
         }
+        try (var _ = lockClaim()) {
+            gateway.checkMayUse(folder, !isFreeFrom(SOCKETS + 1));
+            takeGeneration();
+            recordedOwner = gateway.tryRecord(folder);
+        }
+    }
+
+    boolean isOpen() {
+        return generation > 0;
+    }
+
+    /// Null if another process holds it for seconds, as a stopped one would for ever.
+    private @Nullable FileLock lockClaim() throws IOException {
+        var lock = tryLock(CLAIM, 1);
+        for (int i = 0; lock == null && i < CLAIM_ATTEMPTS_MAX; i++) {
+            LockSupport.parkNanos(CLAIM_PAUSE.toNanos());
+            lock = tryLock(CLAIM, 1);
+        }
+        return lock;
+    }
+
+    /// It is above those of all segments and all running processes.
+    private void takeGeneration() throws IOException {
         long next = SpoolFiles.segments(folder).stream()
                         .mapToLong(SegmentName::generation)
                         .max()

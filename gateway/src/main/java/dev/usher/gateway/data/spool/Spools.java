@@ -2,6 +2,7 @@ package dev.usher.gateway.data.spool;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.spool.SpoolOwner.ForeignSpoolException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Spools {
     private static final System.Logger LOG = System.getLogger(Spools.class.getName());
 
+    private final SpoolOwner gateway;
     private final Path dataDir;
     private final RandomGenerator random;
     private final Predicate<Spool> isInUse;
@@ -25,25 +27,39 @@ public final class Spools {
     private volatile Map<SpoolFolder, SpoolStatus> orphans = Map.of();
 
     /// @param random must be unpredictable and thread-safe
-    public Spools(Path dataDir, RandomGenerator random, Predicate<Spool> isInUse) {
-        this.dataDir = dataDir;
+    public Spools(SpoolOwner gateway, RandomGenerator random, Predicate<Spool> isInUse) {
+        this.gateway = gateway;
+        this.dataDir = gateway.dataDir();
         this.random = random;
         this.isInUse = isInUse;
     }
 
     /// The spool of `listener`, the same one after a reload; null if it has none. Blocks.
-    public synchronized @Nullable Spool open(ListenerSettings listener, LongConsumer onLost) {
+    ///
+    /// @throws ForeignSpoolException if it belongs to another gateway
+    public synchronized @Nullable Spool open(ListenerSettings listener, LongConsumer onLost)
+            throws ForeignSpoolException {
         var settings = listener.protocol().spool();
         if (settings == null) {
             return null;
         }
         var folder = SpoolFolder.of(dataDir, listener);
+        var spool = open.get(folder);
+        if (spool == null) {
+            spool = new Spool(folder, gateway, settings.sizeBytes(), random, onLost);
+            var refusal = spool.refusal();
+            if (refusal != null) {
+                spool.close();
+                throw refusal;
+            }
+            open.put(folder, spool);
+        }
         try {
             folder.register(dataDir);
         } catch (IOException failure) {
             warn(folder.path(), failure);
         }
-        return open.computeIfAbsent(folder, _ -> new Spool(folder, settings.sizeBytes(), random, onLost));
+        return spool;
     }
 
     /// Those of all listeners, and the orphaned ones that are not empty. Does not block.
@@ -73,14 +89,20 @@ public final class Spools {
             if (!orphans.containsKey(folder)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "spool {0}: no listener replays its {1} messages (expected: a {2} listener {3} with this spool)",
+                        "spool {0}: no listener replays its {1} messages (expected: {2})",
                         folder.path(),
                         Long.toString(status.messages()),
-                        folder.protocol(),
-                        folder.listener());
+                        whatReplays(folder));
             }
         });
         orphans = found;
+    }
+
+    private String whatReplays(SpoolFolder folder) {
+        var owner = SpoolOwner.read(folder.path());
+        return owner == null || gateway.succeeds(owner, folder.path())
+                ? "a " + folder.protocol() + " listener " + folder.listener() + " with this spool"
+                : "that its owner does, which is " + owner;
     }
 
     /// Whether [#findOrphans] could find something else without a reload.

@@ -237,14 +237,14 @@ class SpoolStoreIT {
     }
 
     @Test
-    void aSpoolWithoutListenerIsReportedWhereverItIs(@TempDir Path elsewhere) {
-        var before = new Spools(dataDir, new Random(1), _ -> true);
+    void aSpoolWithoutListenerIsReportedWhereverItIs(@TempDir Path elsewhere) throws IOException {
+        var before = new Spools(owner(), new Random(1), _ -> true);
         var listener = TestGatewayOptions.with()
                 .listener("protocol: tcp, framing: lf, spool: {dir: '" + elsewhere + "'}")
                 .listenerSettings(new ListenerName("agents"));
         append(Objects.requireNonNull(before.open(listener, _ -> {})), "a\n");
         before.close();
-        var after = new Spools(dataDir, new Random(2), _ -> true);
+        var after = new Spools(owner(), new Random(2), _ -> true);
 
         after.findOrphans();
 
@@ -270,8 +270,12 @@ class SpoolStoreIT {
         return new SpoolFolder(dataDir.resolve("spool/syslog.tcp"), new ListenerName("syslog"), "tcp");
     }
 
+    private SpoolOwner owner() {
+        return new SpoolOwner("it", dataDir, dataDir.resolve("gateway.yaml"));
+    }
+
     private Spool open() {
-        opened.add(new Spool(folder(), 1 << 30, new Random(opened.size()), _ -> {}));
+        opened.add(new Spool(folder(), owner(), 1 << 30, new Random(opened.size()), _ -> {}));
         return opened.getLast();
     }
 
@@ -286,7 +290,7 @@ class SpoolStoreIT {
         }
     }
 
-    private static void append(Spool spool, String lines) {
+    static void append(Spool spool, String lines) {
         var batch = new SpoolBatch(
                 ORIGIN, Kind.LINES, ARRIVAL, false, (int) lines.lines().count(), ISO_8859_1.encode(lines));
         spool.queue("default").append(batch, List.of(), () -> {});
@@ -298,7 +302,7 @@ class SpoolStoreIT {
         return result.orTimeout(10, TimeUnit.SECONDS).join().orElse(null);
     }
 
-    private static String replay(Spool spool) {
+    static String replay(Spool spool) {
         var all = new StringBuilder();
         for (var chunk = read(spool); chunk != null; chunk = read(spool)) {
             chunk.batches().forEach(batch -> texts(batch).forEach(all::append));
