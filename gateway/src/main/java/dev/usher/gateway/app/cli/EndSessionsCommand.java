@@ -22,9 +22,9 @@ final class EndSessionsCommand extends ApiCommand {
         var response = apiClient().post("/sessions/end", JsonObject.of("email", email));
         var user = AdminApiClient.requireText(response, "email");
         int sessions = response.getInteger("sessions", 0);
-        var place = "this".equals(response.getValue("gateways")) ? "this gateway, which has no store" : "all gateways";
+        var place = "this".equals(response.getValue("gateways")) ? "this gateway" : "all gateways";
         var summary = sessions == 0
-                ? user + " has no session at " + place + ".\n"
+                ? user + " has no session.\n"
                 : "Ended " + sessions + (sessions == 1 ? " session of " : " sessions of ") + user + " at " + place
                         + ".\n";
         print(response, _ -> summary + tokenTable(response.getJsonArray("tokens", JsonArray.of())));

@@ -72,13 +72,13 @@ record OidcClaims(OidcSettings settings, List<Map<String, Object>> sources) {
             return " The user is in too many groups for a token (overage). In Entra ID, send only the groups assigned"
                     + " to the application, or use app roles and admin.oidc.groups_claim: roles.";
         }
-        return GROUP_CLAIMS.stream()
+        var alternative = GROUP_CLAIMS.stream()
                 .filter(other -> configuredGroups().anyMatch(asList(claim(other))::contains))
-                .map(other -> " Set admin.oidc.groups_claim: " + other + ", which has such a group.")
-                .findFirst()
-                .orElse(" The user has no group, or the claim is neither in the ID token nor in UserInfo; the access"
-                        + " token does not count. Check admin.oidc.scopes and groups_claim. In Keycloak, the claim needs"
-                        + " a mapper with \"Add to ID token\".");
+                .map(other -> " Or set admin.oidc.groups_claim: " + other + ", which has such a group.")
+                .findFirst();
+        return " The user has no group, or the claim is neither in the ID token nor in UserInfo; the access token does"
+                + " not count. Check admin.oidc.scopes and groups_claim. In Keycloak, the claim needs a mapper with"
+                + " \"Add to ID token\"." + alternative.orElse("");
     }
 
     /// A similar name admits nobody: `/guests/ops` is another group than `/ops`.

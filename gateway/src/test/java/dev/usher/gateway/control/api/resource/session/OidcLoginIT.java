@@ -86,6 +86,7 @@ class OidcLoginIT {
             {"groups": null, "hasgroups": true}                | overage
             {"groups": null}                                   | Add to ID token
             {"groups": null, "roles": ["readers"]}             | groups_claim: roles
+            {"groups": null, "roles": ["readers"]}             | Add to ID token
             {"groups": ["/readers"]}                           | write /readers in place of readers
             {"groups": ["/staff/readers"]}                     | write /staff/readers in place of readers
             {"groups": ["/other"]}                             | [/other]
