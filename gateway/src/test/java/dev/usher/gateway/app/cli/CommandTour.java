@@ -107,6 +107,8 @@ public final class CommandTour extends CommandFixture {
                 .ok();
         var rotateLine = "rotate token kept --cluster made";
         record(rotateLine, rotateLine, "").ok();
+        var endLine = "end-sessions secret@example.com";
+        record(endLine, endLine, "").ok();
     }
 
     private void applyManifest() {
