@@ -103,6 +103,27 @@ class IdentityHeadersIT {
     }
 
     @Test
+    void beatsSendTheBase64OfTheirKeyWhateverItHolds() throws IOException {
+        var keys = List.of("usher_" + "a".repeat(32), "imported", "id:imported-whole");
+        try (var director = StubDirector.answering("d")) {
+            var options = TestGatewayOptions.with(director).token("raw", "YWJj", Long.MAX_VALUE);
+            keys.forEach(key -> options.token("t" + keys.indexOf(key), key, Long.MAX_VALUE));
+            var sent = keys.stream()
+                    .map(key -> Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.US_ASCII)));
+            try (var gateway = options.start();
+                    var client = RawClient.connect(gateway.port())) {
+                // The last one is a raw key that looks like base64.
+                for (var value : Stream.concat(sent, Stream.of("YWJj")).toList()) {
+                    client.send("GET / HTTP/1.1\r\nHost: a\r\nAuthorization: ApiKey " + value + "\r\n\r\n");
+
+                    assertThat(client.reply().status()).as(value).isEqualTo(200);
+                    assertThat(director.received().getLast().toString()).doesNotContain(value);
+                }
+            }
+        }
+    }
+
+    @Test
     void anElasticKeyMayBeKnownInItsEncodedForm() throws IOException {
         var encoded = Base64.getEncoder().encodeToString("id:key".getBytes(StandardCharsets.US_ASCII));
         try (var director = StubDirector.answering("d");

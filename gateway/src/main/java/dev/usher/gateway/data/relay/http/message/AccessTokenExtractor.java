@@ -30,6 +30,16 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         DD_API_KEY
     }
 
+    /// How the value of `ApiKey` is read, in the order of the search.
+    private enum ApiKeyForm {
+        /// Base64 of `id:token`, or of a token without a colon: Beats encode whatever their `api_key` holds.
+        DECODED_AFTER_COLON,
+        /// Base64 of a token that has a colon.
+        DECODED,
+        /// Elasticsearch hands out its keys in base64, and one may have been imported in that form.
+        AS_SENT
+    }
+
     private byte[] bytes = NONE;
     private int start;
     private int length;
@@ -37,9 +47,7 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private @Nullable HttpHead searched;
     private @Nullable Place place;
     private boolean foundUsherToken;
-
-    /// Elasticsearch hands out its keys in base64, and one may have been imported in that form.
-    private boolean decodesApiKey;
+    private ApiKeyForm apiKeyForm = ApiKeyForm.DECODED_AFTER_COLON;
 
     /// Token in the field that is being examined.
     private byte[] candidate = NONE;
@@ -68,11 +76,11 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     public void find(HttpHead head, @Nullable String tokenHeader) {
         listenersHeader = tokenHeader;
         searched = head;
-        decodesApiKey = true;
+        apiKeyForm = ApiKeyForm.DECODED_AFTER_COLON;
         search(head, null);
     }
 
-    /// Tries the later places, and then `ApiKey` as it was sent. An imported token has no prefix that would tell it
+    /// Tries the later places, and then the other forms of `ApiKey`. An imported token has no prefix that would tell it
     /// from a credential for the Director.
     @Override
     public boolean advance() {
@@ -80,8 +88,8 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
             return false;
         }
         search(searched, place);
-        if (length == 0 && decodesApiKey) {
-            decodesApiKey = false;
+        while (length == 0 && apiKeyForm != ApiKeyForm.AS_SENT) {
+            apiKeyForm = apiKeyForm == ApiKeyForm.DECODED ? ApiKeyForm.AS_SENT : ApiKeyForm.DECODED;
             search(searched, Place.SUBPROTOCOL);
         }
         return length > 0;
@@ -169,13 +177,12 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private @Nullable Place findAfterScheme(HttpHead head, int from, int to) {
         if (findAfter("bearer ", head, from, to)
                 || findAfter("splunk ", head, from, to)
-                || findAfter("basic ", head, from, to) && decodeCandidate(false)) {
+                || findAfter("basic ", head, from, to) && decodeBasic()) {
             return Place.AUTHORIZATION;
         }
         if (findAfter("apikey ", head, from, to)) {
-            // A raw key may happen to be base64, but hardly that of a text with a colon.
-            if (decodesApiKey && !isUsherToken()) {
-                decodeCandidate(true);
+            if (apiKeyForm != ApiKeyForm.AS_SENT && !isUsherToken()) {
+                decodeApiKey();
             }
             return Place.VENDOR_AUTHORIZATION;
         }
@@ -188,25 +195,47 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     }
 
     /// If the candidate is base64 of `name:token`, that token takes its place.
-    private boolean decodeCandidate(boolean onlyVisibleAscii) {
-        byte[] pair;
+    private boolean decodeBasic() {
+        var pair = decodedCandidate();
+        int tokenStart = afterColon(pair);
+        return tokenStart > 0 && setDecodedCandidate(pair, tokenStart);
+    }
+
+    /// A raw key may happen to be base64, but hardly that of a printable text.
+    private void decodeApiKey() {
+        var text = decodedCandidate();
+        if (HttpCharacters.skip(text, 0, HttpCharacters.VISIBLE) == text.length) {
+            setDecodedCandidate(text, apiKeyForm == ApiKeyForm.DECODED ? 0 : afterColon(text));
+        }
+    }
+
+    /// Empty if the candidate is not base64.
+    private byte[] decodedCandidate() {
         try {
-            pair = Base64.getDecoder()
+            return Base64.getDecoder()
                     .decode(Arrays.copyOfRange(candidate, candidateStart, candidateStart + candidateLength));
         } catch (IllegalArgumentException notBase64) {
+            return NONE;
+        }
+    }
+
+    /// 0 if there is no colon.
+    private static int afterColon(byte[] text) {
+        for (int i = 0; i < text.length; i++) {
+            if (text[i] == ':') {
+                return i + 1;
+            }
+        }
+        return 0;
+    }
+
+    private boolean setDecodedCandidate(byte[] text, int from) {
+        if (from == text.length) {
             return false;
         }
-        int colon = 0;
-        while (colon < pair.length && pair[colon] != ':') {
-            colon++;
-        }
-        if (colon + 1 >= pair.length
-                || onlyVisibleAscii && HttpCharacters.skip(pair, 0, HttpCharacters.VISIBLE) < pair.length) {
-            return false;
-        }
-        candidate = pair;
-        candidateStart = colon + 1;
-        candidateLength = pair.length - candidateStart;
+        candidate = text;
+        candidateStart = from;
+        candidateLength = text.length - from;
         return true;
     }
 

@@ -26,6 +26,7 @@ class AccessTokenExtractorTest {
         "Authorization: Token abc, abc",
         "Authorization: ApiKey usher_abc, usher_abc",
         "Authorization: apikey aWQ6a2V5, key",
+        "Authorization: ApiKey dXNoZXJfYWJj, usher_abc",
         "Authorization: ApiKey /zr/, /zr/",
         "DD-API-KEY: abc, abc",
         "X-SF-Token: abc, abc",
