@@ -15,6 +15,7 @@ import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.TcpTenantCheck;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
@@ -73,6 +74,8 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private @Nullable StoreCopy unusedCopyRestrictions;
     private final ProblemMemory problems = new ProblemMemory();
     private Set<RowProblem> loggedRowProblems = Set.of();
+
+    private List<String> loggedTenantWarnings = List.of();
 
     /// When each stored cluster that was last applied was created.
     private Map<ClusterName, Long> creationTimes = Map.of();
@@ -253,12 +256,27 @@ public final class ConfigurationReconciler implements AutoCloseable {
         loggedRowProblems = Set.copyOf(rows);
     }
 
+    /// The warnings of the file cover only its own clusters.
+    private void warnOfTcpListenersToStoredTenants(ServedClusters served) {
+        var stored = served.clusters().stream()
+                .filter(cluster -> !served.declared().contains(cluster.name()))
+                .toList();
+        var warnings = configuration.listeners().stream()
+                .flatMap(listener -> TcpTenantCheck.warnings(listener, stored).stream())
+                .toList();
+        warnings.stream()
+                .filter(warning -> !loggedTenantWarnings.contains(warning))
+                .forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
+        loggedTenantWarnings = warnings;
+    }
+
     /// @param copy null to serve only the clusters of the configuration file
     private void applyToTargets(@Nullable StoreCopy copy) {
         var served = ServedClusters.declared(configuration.clusters(), Set.of());
         if (copy != null) {
             logRowProblems(copy.problems());
             served = merger.merge(configuration.clusters(), copy);
+            warnOfTcpListenersToStoredTenants(served);
             removeRecreatedClusters(served, copy);
         }
         targets.rosterWatchers().setGrowths(served.growths());

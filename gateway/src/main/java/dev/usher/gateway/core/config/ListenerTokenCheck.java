@@ -17,6 +17,7 @@ record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
         var names = new LinkedHashSet<>(
                 listener.routes().stream().map(RoutingRule::cluster).toList());
         names.stream().map(clusters::get).filter(Objects::nonNull).forEach(this::check);
+        TcpTenantCheck.warnings(listener, clusters.values()).forEach(text -> section.addWarning("protocol", text));
     }
 
     private void check(ClusterSettings cluster) {

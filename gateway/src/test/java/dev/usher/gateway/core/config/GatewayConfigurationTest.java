@@ -314,6 +314,36 @@ class GatewayConfigurationTest {
                         "listeners[0].token: required, but cluster local has no token: every request is rejected");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tcp  | {cluster: loki, service: push}                                            | true
+            tcp  | {cluster: loki, service: same-port}                                       | true
+            tcp  | {cluster: found, service: same-port}                                      | true
+            tcp  | {cluster: loki, service: other, fallback: {cluster: found, service: push}} | true
+            tcp  | {cluster: loki, service: other}                                           | false
+            http | {cluster: loki, service: push}                                            | false
+            """)
+    void warnsOfATcpListenerWhoseClientsCanNameAnyTenant(String protocol, String target, boolean warns) {
+        var found = warnings("""
+                version: 1
+                listeners: [{name: raw, address: "127.0.0.1:8080", protocol: %s, target: %s}]
+                clusters:
+                  - name: loki
+                    directors: [{name: d, address: 127.0.0.1, services: {push: 1, same-port: 1, other: 2}}]
+                    type: pool
+                    services:
+                      push: {headers: {set: {X-Scope-OrgID: {token_attribute: tenant}}}}
+                      other: {headers: {set: {X-Region: eu}}}
+                  - name: found
+                    discover: {dns: loki.test, services: {push: 1, same-port: 1}}
+                    services: {push: {headers: {set: {X-Scope-OrgID: {token_attribute: tenant}}}}}
+                """.formatted(protocol, target));
+
+        assertThat(found)
+                .hasSize(warns ? 1 : 0)
+                .allSatisfy(warning -> assertThat(warning).contains("listener raw", "X-Scope-OrgID", "any tenant"));
+    }
+
     @Test
     void warnsOfRoutesThatAreNeverUsed() {
         var text = VALID.replace("target: {cluster: local, service: http}", """

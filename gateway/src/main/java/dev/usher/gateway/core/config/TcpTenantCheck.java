@@ -1,0 +1,58 @@
+package dev.usher.gateway.core.config;
+
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds TCP listeners that lead to a port whose service takes a header from a token. Such a listener relays the
+/// client's bytes, and so the client's own value of that header. *Stateless.*
+public final class TcpTenantCheck {
+    private TcpTenantCheck() {}
+
+    public static List<String> warnings(ListenerSettings listener, Collection<ClusterSettings> clusters) {
+        if (!(listener.protocol() instanceof TcpListenerSettings)) {
+            return List.of();
+        }
+        var warnings = new ArrayList<String>();
+        for (var target :
+                RoutingRule.servicesOf(listener.routes()).stream().distinct().toList()) {
+            var headers = clusters.stream()
+                    .filter(cluster -> cluster.name().equals(target.cluster()))
+                    .flatMap(cluster -> headersFromTokens(cluster, target.service()))
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (!headers.isEmpty()) {
+                warnings.add("TCP listener " + listener.name() + " cannot set " + String.join(", ", headers)
+                        + " from the token, so its clients can name any tenant at " + target
+                        + " (expected: protocol: http, or a port of the Directors without such a header)");
+            }
+        }
+        return warnings;
+    }
+
+    private static Stream<String> headersFromTokens(ClusterSettings cluster, ServiceName reached) {
+        return cluster.policies().services().entrySet().stream()
+                .filter(service -> service.getKey().equals(reached) || shareAPort(cluster, service.getKey(), reached))
+                .flatMap(service -> service.getValue().headers().set().entrySet().stream())
+                .filter(header -> header.getValue() instanceof HeaderSource.Attribute)
+                .map(header -> header.getKey());
+    }
+
+    private static boolean shareAPort(ClusterSettings cluster, ServiceName one, ServiceName other) {
+        var discover = cluster.policies().discover();
+        var portsOfDirectors = discover == null
+                ? cluster.directors().stream().map(DirectorSettings::services)
+                : Stream.of(discover.services());
+        return portsOfDirectors.anyMatch(
+                ports -> ports.containsKey(one) && ports.get(one).equals(ports.get(other)));
+    }
+}
