@@ -24,9 +24,12 @@ import dev.usher.gateway.control.rollout.RolloutPoller;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -81,6 +84,7 @@ final class ControlPlaneBuilder {
                 ? null
                 : SharedStoreHeartbeat.of(stored, context.configuration(), dataPlane.tokenUsage(), ticker, timers);
         var discovery = newDiscovery();
+        discovery.forgetDownDirectors(pool -> statusesOf(pool, data));
         publisher.drainRemoved(
                 new LeavingDirectors(
                         data.health()::statusOf,
@@ -120,6 +124,16 @@ final class ControlPlaneBuilder {
         channel.registerCertificates(data.certificates());
         return new Components(
                 clusterStates, holds, channel, rosterWatchers, reconciler, discovery, heartbeat, storeApi);
+    }
+
+    private List<DirectorStatus> statusesOf(ClusterName pool, DataPlaneBuilder.Components data) {
+        var cluster = context.snapshots().current().cluster(pool);
+        return cluster == null
+                ? List.of()
+                : cluster.directors().stream()
+                        .filter(director -> !director.isLeaving())
+                        .map(data.health()::statusOf)
+                        .toList();
     }
 
     private PoolDiscovery newDiscovery() {

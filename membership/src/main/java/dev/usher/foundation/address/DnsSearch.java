@@ -1,18 +1,19 @@
 package dev.usher.foundation.address;
 
 import dev.usher.foundation.address.AddressSource.Answer;
+import dev.usher.foundation.address.DnsTransport.Mode;
 import dev.usher.foundation.address.DnsTransport.Reply;
+import dev.usher.foundation.address.DnsTransport.Route;
 import io.netty.handler.codec.dns.DnsRecordType;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Future;
@@ -26,23 +27,27 @@ import org.jspecify.annotations.Nullable;
 /// family as the whole answer when the query for the other one has failed. *Confined to one thread.*
 final class DnsSearch {
 
-    /// Each look-up has up to [#QUERIES_MAX] queries open, each with a socket of its own.
+    /// Each look-up has up to nine queries open, each with a socket of its own.
     private static final Semaphore RUNNING = new Semaphore(32, true);
 
-    private static final int QUERIES_MAX = 5;
+    /// Fewer routes are tried again, until this many queries were sent.
+    private static final int QUERIES_MIN = 5;
+
     private static final long NEXT_QUERY_MILLIS = 1_000;
 
     /// The one that answered last comes first.
-    private final List<InetSocketAddress> servers;
+    private final List<Route> routes = new ArrayList<>();
 
     private final ResolvConf configuration;
     private final @Nullable Answer previous;
     private final boolean needsAllRecords;
 
-    /// @param needsAllRecords whether a truncated reply is an error even if it has some
+    /// @param needsAllRecords whether TCP comes first, and a truncated reply is an error even if it has some
     DnsSearch(ResolvConf configuration, @Nullable Answer previous, boolean needsAllRecords) {
         this.needsAllRecords = needsAllRecords;
-        this.servers = new ArrayList<>(configuration.servers());
+        for (var mode : EnumSet.range(needsAllRecords ? Mode.TCP : Mode.UDP_WITH_EDNS, Mode.UDP)) {
+            configuration.servers().forEach(server -> routes.add(new Route(server, mode)));
+        }
         this.configuration = configuration;
         this.previous = previous;
     }
@@ -57,33 +62,37 @@ final class DnsSearch {
     }
 
     private Answer search(String name) throws IOException, InterruptedException {
-        var failure = new UnknownHostException("DNS does not know it");
+        var denial = new NoSuchNameException("DNS does not know it");
+        UnknownHostException failure = denial;
+        boolean originDenied = false;
         for (var fullName : configuration.fullNames(name)) {
+            boolean isOrigin = !previousAddresses(fullName).isEmpty();
             try {
                 var answer = askForBothFamilies(fullName);
                 if (answer != null) {
                     return answer;
                 }
+                originDenied |= isOrigin;
             } catch (UnknownHostException serverError) {
                 // A server's error must not lead to another host, further down the search list.
-                if (!previousAddresses(fullName).isEmpty()) {
+                if (isOrigin) {
                     throw serverError;
                 }
                 failure = serverError;
             }
         }
-        throw failure;
+        throw originDenied ? denial : failure;
     }
 
     /// Null if the name has no address.
     @Nullable
     Answer askForBothFamilies(String fullName) throws IOException, InterruptedException {
-        var v4 = ask(fullName, DnsRecordType.A, QUERIES_MAX);
+        var v4 = ask(fullName, DnsRecordType.A);
         var addresses = new ArrayList<>(v4.addresses());
         long ttlSeconds = v4.ttlSeconds();
         try {
             // Some servers never answer for IPv6, which must not hold up the IPv4 addresses for long.
-            var v6 = ask(fullName, DnsRecordType.AAAA, addresses.isEmpty() ? QUERIES_MAX : 1);
+            var v6 = addresses.isEmpty() ? ask(fullName, DnsRecordType.AAAA) : ask(fullName, DnsRecordType.AAAA, 1);
             addresses.addAll(v6.addresses());
             ttlSeconds = Math.min(ttlSeconds, v6.ttlSeconds());
         } catch (IOException failure) {
@@ -102,36 +111,40 @@ final class DnsSearch {
     }
 
     Reply ask(String fullName, DnsRecordType type) throws IOException, InterruptedException {
-        return ask(fullName, type, QUERIES_MAX);
+        return ask(fullName, type, Math.max(QUERIES_MIN, routes.size()));
     }
 
-    /// Asks the servers in turn, the next one after an error or a second, and takes the first answer of any.
+    /// Asks by the routes in turn, the next one after an error or a second, and takes the first answer of any.
     ///
     /// @throws UnknownHostException if a server reported an error, and none answered
     /// @throws SocketTimeoutException if all were silent
     private Reply ask(String fullName, DnsRecordType type, int queriesMax) throws IOException, InterruptedException {
         var replies = new ArrayBlockingQueue<Reply>(queriesMax);
         var queries = new ArrayList<Future<?>>();
-        var turns = new ArrayDeque<>(servers);
+        var turns = new ArrayDeque<>(routes);
         IOException failure = new SocketTimeoutException("no name server answers");
         try {
             while (queries.size() < queriesMax && !turns.isEmpty()) {
-                var server = turns.remove();
-                turns.add(server);
-                queries.add(DnsTransport.shared().send(server, fullName, type, replies::add));
+                var route = turns.remove();
+                turns.add(route);
+                queries.add(DnsTransport.shared().send(route, fullName, type, replies::add));
                 var reply = replies.poll(NEXT_QUERY_MILLIS, TimeUnit.MILLISECONDS);
                 if (reply != null
                         && reply.truncated()
                         && (needsAllRecords || reply.addresses().isEmpty())) {
-                    reply = Reply.failed(reply.server(), "a truncated reply, and none by TCP");
+                    reply = Reply.failed(reply.route(), "a truncated reply, and none by TCP");
                 }
                 if (reply != null && reply.error() == null) {
-                    Collections.swap(servers, 0, servers.indexOf(reply.server()));
+                    routes.remove(reply.route());
+                    routes.addFirst(reply.route());
                     return reply;
                 } else if (reply != null) {
-                    turns.remove(reply.server());
-                    failure = new UnknownHostException(
-                            "name server " + reply.server().getHostString() + ": " + reply.error());
+                    turns.remove(reply.route());
+                    // A closed TCP port is no error of the server, and UDP shows a real one again.
+                    failure = reply.route().mode() == Mode.TCP
+                            ? failure
+                            : new UnknownHostException(
+                                    "name server " + reply.route().server().getHostString() + ": " + reply.error());
                 }
             }
             throw failure;

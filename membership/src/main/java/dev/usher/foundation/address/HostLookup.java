@@ -30,12 +30,14 @@ public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLook
         return HostLookups.find(name) instanceof RefreshedHostLookup lookup ? lookup.answerForJdk() : List.of();
     }
 
-    /// The address in use of each host name of this process, for one that replaces it.
+    /// The address in use of each host name of this process, for one that replaces it. That process would not know
+    /// which
+    /// ports are forgotten, so it gets no address of a host that has one.
     static Map<String, String> addressesInUse(int namesMax) {
         var addresses = new HashMap<String, String>();
         for (var lookup : HostLookups.all()) {
             var address = lookup.address();
-            if (address != null && addresses.size() < namesMax) {
+            if (address != null && !lookup.hasForgottenPort() && addresses.size() < namesMax) {
                 addresses.put(lookup.toString(), address.getHostAddress());
             }
         }
@@ -86,6 +88,18 @@ public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLook
 
     /// `address` has accepted a connection for which `first` was tried first.
     default void onConnected(InetAddress address, int port, InetAddress first) {}
+
+    /// Health checks have found `port` down. If DNS says that the name does not exist, the port is forgotten until the
+    /// name has an address again: whoever answers there meanwhile may be a stranger.
+    default void onDown(int port) {}
+
+    default boolean isForgotten(int port) {
+        return false;
+    }
+
+    default boolean hasForgottenPort() {
+        return false;
+    }
 
     /// A TCP port at which the host has accepted a connection; -1 if none is known.
     default int acceptingPort() {

@@ -101,8 +101,13 @@ record MachineAddressSource(Path hostsFile, Path resolvConf, int dnsPort, System
         try {
             return new Answer(
                     lookup.get(SYSTEM_TIMEOUT_SECONDS, TimeUnit.SECONDS), HostLookup.INTERVAL_MAX, Answer.SYSTEM);
-        } catch (ExecutionException | TimeoutException _) {
+        } catch (ExecutionException _) {
             throw dnsFailure;
+        } catch (TimeoutException _) {
+            // The system may still know the name.
+            throw dnsFailure instanceof NoSuchNameException
+                    ? new UnknownHostException(dnsFailure.getMessage())
+                    : dnsFailure;
         }
     }
 }

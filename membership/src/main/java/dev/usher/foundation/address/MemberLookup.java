@@ -14,10 +14,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/// Finds all machines behind a name, by its A and AAAA records or by its SRV records. *Thread-safe: immutable.*
+/// Finds all machines behind a name, by its A and AAAA records or by its SRV records.
+///
+/// An instance serves one look-up. When it is asked again, it reuses the way to the name server that worked, and the
+/// addresses of SRV targets. *Confined to one thread.*
 public final class MemberLookup {
     /// Each costs a query.
     private static final int SERVICE_RECORDS_MAX = 256;
@@ -34,13 +38,28 @@ public final class MemberLookup {
     private final boolean srv;
     private final List<HostAndPort> servers;
     private final MachineAddressSource machine;
+    private final Map<String, Target> targets = new HashMap<>();
+    private @Nullable DnsSearch dns;
+    private @Nullable DnsSearch dnsOfTargets;
+
+    /// @param denied whether DNS has answered that it has no address, so that `machines` are its former ones
+    private record Target(List<Member> machines, boolean denied) {}
 
     /// An IP address. The other values are those of its SRV record; without one they are 0 or empty.
     public record Member(String address, int port, int priority, int weight, String target) {}
 
     /// @param origin the full name that had them
-    /// @param members at least one, by priority and address, however the name server has ordered them
-    public record Members(String origin, List<Member> members) {}
+    /// @param members by priority and address, however the name server has ordered them
+    /// @param denied those of them whose SRV record remains, but whose target has no address any more
+    public record Members(String origin, List<Member> members, List<Member> denied) {
+        public Members {
+            members = members.stream().sorted(ORDER).toList();
+        }
+
+        public Members(String origin, List<Member> members) {
+            this(origin, members, List.of());
+        }
+    }
 
     /// @param servers IP addresses of name servers; none for the hosts file, servers and search list of this machine
     public MemberLookup(String name, boolean srv, List<HostAndPort> servers) {
@@ -57,11 +76,13 @@ public final class MemberLookup {
     /// Blocks for a limited time.
     ///
     /// @param previous the last good answer, if there was one
-    /// @throws IOException if the answer is missing, empty or incomplete; its message says why
+    /// @return at least one member
+    /// @throws NoSuchNameException if the answer is that there is none
+    /// @throws IOException if the answer is missing or incomplete; its message says why
     public Members find(@Nullable Members previous) throws IOException, InterruptedException {
         var listed = srv || !servers.isEmpty() ? List.<Member>of() : members(machine.findInHostsFile(name));
         if (!listed.isEmpty()) {
-            return sorted(Answer.HOSTS_FILE, listed);
+            return new Members(Answer.HOSTS_FILE, listed);
         }
         RUNNING.acquire();
         try {
@@ -77,26 +98,39 @@ public final class MemberLookup {
         var addresses = known.stream()
                 .map(member -> InetAddress.ofLiteral(member.address))
                 .toList();
-        var dns = new DnsSearch(
-                configuration,
-                previous == null ? null : new Answer(addresses, Duration.ZERO, previous.origin),
-                /* needsAllRecords= */ true);
-        var failure = new UnknownHostException(srv ? "DNS has no SRV record with an address" : "DNS has no address");
+        if (dns == null || dnsOfTargets == null) {
+            var before = previous == null ? null : new Answer(addresses, Duration.ZERO, previous.origin);
+            dns = new DnsSearch(configuration, before, /* needsAllRecords= */ true);
+            // A connection for each target would cost too much, and a target has few addresses.
+            dnsOfTargets = new DnsSearch(configuration, null, /* needsAllRecords= */ false);
+        }
+        var denial = new NoSuchNameException(srv ? "DNS has no SRV record with an address" : "DNS has no address");
+        UnknownHostException failure = denial;
         for (var fullName : configuration.fullNames(name)) {
+            boolean isOrigin = previous != null && previous.origin.equals(fullName);
             try {
-                var found = srv ? askForServices(dns, fullName, known) : askForAddresses(dns, fullName);
+                var found = srv ? askForServices(dns, dnsOfTargets, fullName, known) : askForAddresses(dns, fullName);
                 if (!found.isEmpty()) {
-                    return sorted(fullName, found);
+                    return new Members(
+                            fullName,
+                            found,
+                            found.stream().filter(this::isDenied).toList());
                 }
+                failure = isOrigin ? denial : failure;
             } catch (UnknownHostException serverError) {
                 failure = serverError;
             }
             // A service without members must not lead to another one, further down the search list.
-            if (previous != null && previous.origin.equals(fullName)) {
+            if (isOrigin) {
                 break;
             }
         }
         throw failure;
+    }
+
+    private boolean isDenied(Member member) {
+        var target = targets.get(member.target);
+        return target != null && target.denied;
     }
 
     private ResolvConf resolvConf() throws IOException {
@@ -112,7 +146,7 @@ public final class MemberLookup {
         return answer == null ? List.of() : members(answer.addresses());
     }
 
-    private static List<Member> askForServices(DnsSearch dns, String fullName, List<Member> known)
+    private List<Member> askForServices(DnsSearch dns, DnsSearch dnsOfTargets, String fullName, List<Member> known)
             throws IOException, InterruptedException {
         var records = dns.ask(fullName, DnsRecordType.SRV).services().stream()
                 .filter(record -> record.port() != 0 && HostSyntax.isHostName(record.target()))
@@ -121,15 +155,14 @@ public final class MemberLookup {
                         .thenComparingInt(ServiceRecord::port))
                 .limit(SERVICE_RECORDS_MAX)
                 .toList();
-        var targets = new HashMap<String, List<Member>>();
         var found = new LinkedHashMap<String, Member>();
         for (var record : records) {
-            var machines = targets.get(record.target());
-            if (machines == null) {
-                machines = askForTarget(dns, record.target(), known);
-                targets.put(record.target(), machines);
+            var target = targets.get(record.target());
+            if (target == null) {
+                target = askForTarget(dnsOfTargets, record.target(), known);
+                targets.put(record.target(), target);
             }
-            machines.forEach(each -> found.putIfAbsent(
+            target.machines.forEach(each -> found.putIfAbsent(
                     HostAndPort.format(each.address, record.port()),
                     new Member(each.address, record.port(), record.priority(), record.weight(), record.target())));
         }
@@ -137,7 +170,7 @@ public final class MemberLookup {
     }
 
     /// Its IPv4 addresses, or else those of IPv6. After an error or an empty answer it keeps those that it had.
-    private static List<Member> askForTarget(DnsSearch dns, String target, List<Member> known)
+    private static Target askForTarget(DnsSearch dns, String target, List<Member> known)
             throws IOException, InterruptedException {
         var before =
                 known.stream().filter(member -> member.target.equals(target)).toList();
@@ -145,9 +178,9 @@ public final class MemberLookup {
             var v4 = dns.ask(target, DnsRecordType.A).addresses();
             var found =
                     members(v4.isEmpty() ? dns.ask(target, DnsRecordType.AAAA).addresses() : v4);
-            return found.isEmpty() ? before : found;
+            return new Target(found.isEmpty() ? before : found, found.isEmpty());
         } catch (UnknownHostException _) {
-            return before;
+            return new Target(before, false);
         }
     }
 
@@ -158,9 +191,5 @@ public final class MemberLookup {
                 .filter(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
                 .map(address -> new Member(NetUtil.toAddressString(address), 0, 0, 0, ""))
                 .toList();
-    }
-
-    private static Members sorted(String origin, List<Member> members) {
-        return new Members(origin, members.stream().sorted(ORDER).toList());
     }
 }

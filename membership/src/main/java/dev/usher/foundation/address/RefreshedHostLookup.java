@@ -56,6 +56,10 @@ final class RefreshedHostLookup implements HostLookup {
     private final BitSet portsThatAccepted = new BitSet();
     private int acceptingPort = -1;
 
+    private final BitSet forgottenPorts = new BitSet();
+    /// Whether the last look-up was answered, and found no such name.
+    private boolean denied;
+
     /// @param executor runs the look-ups, which block
     RefreshedHostLookup(String name, AddressSource source, Timers timers, Executor executor) {
         this.name = name;
@@ -132,6 +136,23 @@ final class RefreshedHostLookup implements HostLookup {
     }
 
     @Override
+    public synchronized void onDown(int port) {
+        if (denied && !addresses.isEmpty()) {
+            forgottenPorts.set(port);
+        }
+    }
+
+    @Override
+    public synchronized boolean isForgotten(int port) {
+        return forgottenPorts.get(port);
+    }
+
+    @Override
+    public synchronized boolean hasForgottenPort() {
+        return !forgottenPorts.isEmpty();
+    }
+
+    @Override
     public synchronized int acceptingPort() {
         return acceptingPort;
     }
@@ -182,9 +203,9 @@ final class RefreshedHostLookup implements HostLookup {
             delay = Duration.ofMillis(
                     Math.clamp(found.ttl().toMillis(), INTERVAL_MIN.toMillis(), INTERVAL_MAX.toMillis()));
         } catch (IOException failure) {
-            onProblem(String.valueOf(failure.getMessage()));
+            onProblem(String.valueOf(failure.getMessage()), failure instanceof NoSuchNameException);
         } catch (InterruptedException | RuntimeException failure) {
-            onProblem(failure.toString());
+            onProblem(failure.toString(), /* noSuchName= */ false);
         } finally {
             var awaited = scheduleNext(delay);
             firstLookup.complete(true);
@@ -203,6 +224,8 @@ final class RefreshedHostLookup implements HostLookup {
 
     private synchronized void onAnswer(Answer found) {
         answer = found;
+        denied = false;
+        forgottenPorts.clear();
         // Name servers rotate their answers, which must not move traffic.
         boolean stays = !addresses.isEmpty() && found.addresses().contains(addresses.getFirst());
         use((stays ? addresses : found.addresses()).getFirst(), found.addresses());
@@ -225,7 +248,8 @@ final class RefreshedHostLookup implements HostLookup {
         }
     }
 
-    private synchronized void onProblem(String reason) {
+    private synchronized void onProblem(String reason, boolean noSuchName) {
+        denied = noSuchName;
         if (problem == null) {
             var kept = addresses.isEmpty()
                     ? ""

@@ -1,5 +1,6 @@
 package dev.usher.foundation.probe;
 
+import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.probe.ProbeResult.Cause;
 import dev.usher.foundation.time.Ticker;
@@ -33,6 +34,7 @@ public final class PeriodicProbe implements RepeatedCheck {
     private final ProbeListener listener;
 
     private volatile @Nullable KeptConnection kept;
+    private volatile Runnable whileDown = () -> {};
     private HealthEvidence evidence = HealthEvidence.NONE;
     private @Nullable ScheduledTask timer;
     private long lastDurationNanos;
@@ -85,6 +87,8 @@ public final class PeriodicProbe implements RepeatedCheck {
         Executor executor = task -> Thread.ofVirtual().name(name).start(task);
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
         periodicProbe.kept = kept;
+        var host = HostLookup.of(target.host());
+        periodicProbe.whileDown = () -> host.onDown(target.port());
         periodicProbe.checkNow();
         return periodicProbe;
     }
@@ -148,6 +152,7 @@ public final class PeriodicProbe implements RepeatedCheck {
     /// may never be.
     private @Nullable ProbeResult runProbe() {
         try {
+            reportIfDown();
             // Only answers during this check count.
             listener.takeTrafficAnswered();
             var result = probe.run(nextTimeout(), healthKnown());
@@ -190,6 +195,7 @@ public final class PeriodicProbe implements RepeatedCheck {
     private void applyResult(ProbeResult result) {
         var before = evidence.health();
         evidence = evidenceAfter(result);
+        reportIfDown();
         try {
             listener.onResult(result);
             if (evidence.health() != before) {
@@ -197,6 +203,12 @@ public final class PeriodicProbe implements RepeatedCheck {
             }
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Listener of health checks threw an exception; checks continue.", e);
+        }
+    }
+
+    private void reportIfDown() {
+        if (evidence.health() == ProbedHealth.DOWN) {
+            whileDown.run();
         }
     }
 

@@ -72,6 +72,10 @@ public final class Probe {
     public ProbeResult run() {
         lookup.firstLookup().join();
         var address = lookup.address();
+        if (lookup.isForgotten(target.port())) {
+            return new ProbeResult(
+                    Cause.UNRESOLVED, String.valueOf(lookup.noAddress().getMessage()), 0);
+        }
         var result = check();
         if (result.ok() || address == null || result.cause() == Cause.LOCAL_LIMIT) {
             return result;

@@ -174,6 +174,7 @@ class NameServerIT {
         assertThat(found.members())
                 .containsExactly(
                         new Member("::1", 82, 1, 6, "six.test."), new Member("127.0.1.1", 81, 2, 5, "d.test."), gone);
+        assertThat(found.denied()).containsExactly(gone);
     }
 
     private List<InetAddress> find(String name) throws Exception {

@@ -14,6 +14,7 @@ public final class TestHostName {
     private final String name = "host-" + COUNT.incrementAndGet() + ".test";
     private final HostLookup lookup;
     private volatile List<InetAddress> addresses = List.of();
+    private volatile boolean deleted;
 
     public TestHostName(String... addresses) {
         set(addresses);
@@ -22,6 +23,9 @@ public final class TestHostName {
 
     private AddressSource.Answer answer() throws IOException {
         var current = addresses;
+        if (current.isEmpty() && deleted) {
+            throw new NoSuchNameException("DNS does not know it");
+        }
         if (current.isEmpty()) {
             throw new IOException("no name server answers");
         }
@@ -30,7 +34,14 @@ public final class TestHostName {
 
     /// Without addresses, look-ups fail.
     public void set(String... newAddresses) {
+        deleted = false;
         addresses = parse(newAddresses);
+    }
+
+    /// DNS answers that the name does not exist.
+    public void delete() {
+        deleted = true;
+        addresses = List.of();
     }
 
     static List<InetAddress> parse(String... addresses) {

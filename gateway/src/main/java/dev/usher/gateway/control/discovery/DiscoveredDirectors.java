@@ -22,19 +22,25 @@ record DiscoveredDirectors(List<DirectorSettings> directors, List<String> addres
         var directors = new ArrayList<DirectorSettings>();
         var addresses = new ArrayList<String>();
         for (var member : members) {
-            var ports = settings.ports(member.port());
-            boolean srv = settings.srv() != null;
-            var address = new HostAndPort(
-                    member.address(), srv ? member.port() : ports.firstEntry().getValue());
-            var name = PoolKeys.director(pool, address, ports.firstKey()).name();
+            var name = nameOf(pool, settings, member);
             if (directors.size() < PoolKeys.SIZE_MAX && !taken.contains(name)) {
-                directors.add(DirectorSettings.of(name, member.address(), 0, ports)
+                directors.add(DirectorSettings.of(name, member.address(), 0, settings.ports(member.port()))
                         .withBalancing(weight(member, members), ""));
-                addresses.add(srv ? address.toString() : member.address());
+                addresses.add(
+                        settings.srv() == null
+                                ? member.address()
+                                : new HostAndPort(member.address(), member.port()).toString());
             }
         }
         return new DiscoveredDirectors(
                 List.copyOf(directors), List.copyOf(addresses), members.size() - directors.size());
+    }
+
+    static DirectorName nameOf(ClusterName pool, DiscoverSettings settings, Member member) {
+        var ports = settings.ports(member.port());
+        int port = settings.srv() == null ? ports.firstEntry().getValue() : member.port();
+        return PoolKeys.director(pool, new HostAndPort(member.address(), port), ports.firstKey())
+                .name();
     }
 
     /// Members of a later priority are standbys. The greatest weight becomes the default, so equal weights stay the

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DiscoverSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.DirectorStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [DnsWatch] for each pool with `discover`, and fills in the Directors of those pools.
@@ -36,6 +39,7 @@ public final class PoolDiscovery implements AutoCloseable {
     private final Map<String, String> inherited;
     private final Map<ClusterName, Pool> pools = new HashMap<>();
     private volatile Runnable onChange = () -> {};
+    private volatile Function<ClusterName, List<DirectorStatus>> health = _ -> List.of();
     private boolean closed;
 
     /// @param members those that `found` was made of
@@ -60,6 +64,11 @@ public final class PoolDiscovery implements AutoCloseable {
     /// @param listener called when [#withDirectors] would return other Directors; it may block
     public void onChanged(Runnable listener) {
         onChange = listener;
+    }
+
+    /// From now on, a Director that `statuses` show as down is forgotten once DNS lacks it.
+    public void forgetDownDirectors(Function<ClusterName, List<DirectorStatus>> statuses) {
+        health = statuses;
     }
 
     /// Watches exactly the pools among `clusters` from now on, and returns all clusters with their current Directors.
@@ -111,13 +120,20 @@ public final class PoolDiscovery implements AutoCloseable {
         }
         var watch = new DnsWatch(pool, settings, known, timers, ticker);
         if (!closed) {
-            watch.start(() -> {
+            watch.start(new DnsWatch.Callbacks(() -> downDirectors(pool), () -> {
                 if (noteResult(pool)) {
                     onChange.run();
                 }
-            });
+            }));
         }
         return watch;
+    }
+
+    private Set<DirectorName> downDirectors(ClusterName pool) {
+        return health.apply(pool).stream()
+                .filter(DirectorStatus::down)
+                .map(DirectorStatus::director)
+                .collect(Collectors.toSet());
     }
 
     private static String question(ClusterName pool, DiscoverSettings settings) {
@@ -178,7 +194,7 @@ public final class PoolDiscovery implements AutoCloseable {
         var answers = new HashMap<String, String>();
         pools.forEach((name, pool) -> {
             var answer = pool.watch.answer();
-            if (answer != null) {
+            if (answer != null && !answer.found().members().isEmpty()) {
                 answers.put(question(name, pool.watch.settings), answer.toText());
             }
         });

@@ -89,8 +89,10 @@ public final class LeavingDirectors {
             }
             return leaver;
         }
-        if (director.eligibility() == Eligibility.ELIGIBLE && members.isEmpty()) {
-            // Discovery has not answered yet.
+        if (director.eligibility() == Eligibility.ELIGIBLE
+                && members.isEmpty()
+                && !statuses.apply(director).down()) {
+            // Discovery has not answered yet. One that is down leaves, as a stranger may get its address.
             return new Leaver(director, now);
         }
         boolean needed = serves(director) && members.stream().noneMatch(this::serves);

@@ -29,6 +29,11 @@ public record DirectorStatus(
         return health.equals("slow");
     }
 
+    /// Whether its health checks have taken it out.
+    public boolean down() {
+        return health.equals("unhealthy");
+    }
+
     /// Whether it is slow and gets new exchanges all the same, as too few others are well.
     public boolean servesWhileSlow() {
         return slow() && rotation.weight() > 0;

@@ -2,6 +2,8 @@ package dev.usher.gateway.control.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.address.ScriptedNameServer;
+import dev.usher.foundation.address.ScriptedNameServer.Reply;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.testkit.Dnsmasq;
@@ -11,10 +13,13 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -53,6 +58,7 @@ class DiscoveryIT {
                 store: {}
                 listeners:
                   - {name: agents, address: "127.0.0.1:%d", target: {cluster: edge, service: http}}
+                  - {name: raw, protocol: tcp, address: "127.0.0.1:0", target: {cluster: tenants}}
                   - name: backed
                     address: 127.0.0.1:0
                     target: {cluster: edge, service: http, fallback: {cluster: spare, service: otlp}}
@@ -156,6 +162,93 @@ class DiscoveryIT {
             assertThat(successor.output()).contains("pool typo has no answer from DNS");
         }
         api.delete(CLUSTERS + "/typo", changed.etag());
+    }
+
+    @Test
+    void onlyADirectorThatIsDownAndMissingFromAnAnswerIsForgotten() throws IOException {
+        var queries = new AtomicInteger();
+        try (var server = new ScriptedNameServer();
+                var collector = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {
+            server.answer(_ -> new Reply(0, List.of("127.0.0.1", "127.0.8.9")));
+            createPool("shrunk", collector.getLocalPort(), server);
+            Eventually.holds("one is up", LIMIT, () -> pool("shrunk").getInteger("directors_up") == 1);
+            var dead = "shrunk-127.0.8.9-" + collector.getLocalPort();
+            Eventually.holds(
+                    "one is down", LIMIT, () -> gateway.process().output().contains(dead + " is down"));
+
+            server.answer(_ -> {
+                queries.incrementAndGet();
+                return ScriptedNameServer.SERVFAIL;
+            });
+            Eventually.holds("several look-ups have failed", LIMIT, () -> queries.get() > 10);
+            assertThat(addresses("shrunk")).hasSize(2);
+
+            server.answer(_ -> ScriptedNameServer.NXDOMAIN);
+            Eventually.holds(
+                    "the healthy one is left", LIMIT, () -> addresses("shrunk").equals(List.of("127.0.0.1")));
+
+            close(collector);
+            Eventually.holds("none is left", LIMIT, () -> addresses("shrunk").isEmpty());
+            Eventually.holds(
+                    "none is checked or leaving",
+                    LIMIT,
+                    () -> pool("shrunk").getJsonArray("leaving").isEmpty());
+
+            server.answer(_ -> new Reply(0, List.of("127.0.8.9")));
+            Eventually.holds(
+                    "DNS brings one back", LIMIT, () -> addresses("shrunk").size() == 1);
+        } finally {
+            deletePool("shrunk");
+        }
+    }
+
+    @Test
+    void changingSubsetsAddUpToAllDirectors() throws IOException {
+        var queries = new AtomicInteger();
+        try (var server = new ScriptedNameServer()) {
+            server.answer(_ -> {
+                int first = queries.incrementAndGet();
+                var window = IntStream.range(first, first + 3).mapToObj(n -> "127.0.8." + (1 + n % 8));
+                return new Reply(0, window.toList());
+            });
+            createPool("subsets", fleet.httpPort, server);
+
+            Eventually.holds("all are up", LIMIT, () -> pool("subsets").getInteger("directors_up") == 8);
+            int asked = queries.get();
+            Eventually.holds("many answers have followed", LIMIT, () -> queries.get() > asked + 40);
+            assertThat(gateway.process().output()).doesNotContain("removed: subsets-");
+        } finally {
+            deletePool("subsets");
+        }
+    }
+
+    @Test
+    void aStoredPoolWithTenantsBehindATcpListenerIsWarnedOf() {
+        gateway.adminApi().post(CLUSTERS, """
+                {"name": "tenants", "directors": ["127.0.8.1:%d"],
+                 "services": {"default": {"headers": {"set": {"X-Tenant": {"token_attribute": "tenant"}}}}}}""".formatted(fleet.httpPort));
+
+        Eventually.holds(
+                "the log warns",
+                LIMIT,
+                () -> gateway.process().output().contains("TCP listener raw cannot set X-Tenant"));
+        deletePool("tenants");
+    }
+
+    private void createPool(String name, int port, ScriptedNameServer server) {
+        var created = gateway.adminApi().post(CLUSTERS, """
+                {"name": "%s", "health": {"check": "tcp", "interval": "200ms"}, "discover":
+                 {"dns": "p.test", "services": {"default": %d}, "refresh": "100ms", "resolvers": ["%s"]}}""".formatted(name, port, server.address()));
+        assertThat(created.status()).as(created.body()).isEqualTo(201);
+    }
+
+    private void deletePool(String name) {
+        var api = gateway.adminApi();
+        api.delete(CLUSTERS + "/" + name, api.get(CLUSTERS + "/" + name).etag());
+    }
+
+    private static void close(ServerSocket collector) throws IOException {
+        collector.close();
     }
 
     @Test
@@ -295,7 +388,11 @@ class DiscoveryIT {
     }
 
     private List<?> addresses() {
-        return pool("edge").getJsonObject("discovery").getJsonArray("addresses").getList();
+        return addresses("edge");
+    }
+
+    private List<?> addresses(String name) {
+        return pool(name).getJsonObject("discovery").getJsonArray("addresses").getList();
     }
 
     private JsonObject pool(String name) {

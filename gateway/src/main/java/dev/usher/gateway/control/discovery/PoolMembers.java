@@ -1,0 +1,156 @@
+package dev.usher.gateway.control.discovery;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.address.MemberLookup.Member;
+import dev.usher.foundation.address.MemberLookup.Members;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// The members of one pool, by the answers of DNS so far.
+///
+/// A member that answers lack leaves when it is down, when the server repeats such an answer and so shows it to be
+/// complete, or when it has been missing from so many subsets that chance is ruled out. *Confined to one thread at a
+/// time.*
+final class PoolMembers {
+    static final int MISSING_MAX = 256;
+    static final int HISTORY_MAX = 32;
+
+    /// A cache repeats a subset until its TTL ends, which is 5 minutes by default at Route 53.
+    static final Duration CACHED_SUBSET_TIME = Duration.ofMinutes(10);
+
+    /// Random subsets skip a member for this many of its turns in a row less than once in 100,000 times.
+    private static final int MISSED_TURNS_MAX = 12;
+
+    private final Map<String, Known> known = new HashMap<>();
+    /// The last different answers, the newest first.
+    private final ArrayDeque<Set<String>> history = new ArrayDeque<>();
+
+    /// The members that the last look-up did not find.
+    private final Set<String> missing = new HashSet<>();
+
+    private int longestAnswer;
+    private long changedNanos;
+    private boolean wasRepeated;
+    private boolean subsetsAreCached;
+
+    /// @param missed how often the answer has changed without listing the member
+    private record Known(Member member, int missed) {}
+
+    PoolMembers(List<Member> inherited) {
+        inherited.forEach(member -> known.put(key(member), new Known(member, 0)));
+    }
+
+    List<Member> members() {
+        return known.values().stream().map(Known::member).toList();
+    }
+
+    boolean hasMissing() {
+        return !missing.isEmpty();
+    }
+
+    /// Whether `answers` together list all members, so that further ones would decide nothing.
+    boolean areAllIn(List<Members> answers) {
+        return keysOfAll(answers).containsAll(known.keySet());
+    }
+
+    /// @param answers those of one look-up, at least one
+    void onAnswers(List<Members> answers, long nowNanos) {
+        var listed = keysOfAll(answers);
+        boolean repeated = answers.stream().allMatch(answer -> answer.members().size() == listed.size());
+        subsetsAreCached |= repeated && wasRepeated && isNewDraw(listed);
+        wasRepeated = repeated;
+        answers.forEach(answer -> record(answer.members(), nowNanos));
+        if (repeated && nowNanos - changedNanos >= CACHED_SUBSET_TIME.toNanos()) {
+            subsetsAreCached = false;
+            history.removeIf(answer -> !answer.equals(listed));
+        }
+        // A server that limits its answers fills each of them, so a shorter one is complete.
+        subsetsAreCached &= listed.size() >= longestAnswer;
+        if (repeated && !subsetsAreCached) {
+            known.keySet().retainAll(listed);
+        }
+        forgetLongMissing(listed, answers.getLast().members().size());
+        missing.clear();
+        known.keySet().stream().filter(key -> !listed.contains(key)).forEach(missing::add);
+        missing.addAll(keys(answers.getLast().denied()));
+    }
+
+    /// Whether a full answer brings a member back in exchange for another. A return to an earlier answer does not
+    /// count,
+    /// because a rollback and two caches of different age cause that too.
+    private boolean isNewDraw(Set<String> answer) {
+        var last = history.getFirst();
+        return answer.size() == longestAnswer
+                && last.size() == longestAnswer
+                && !history.contains(answer)
+                && answer.stream()
+                        .anyMatch(key -> !last.contains(key) && history.stream().anyMatch(old -> old.contains(key)));
+    }
+
+    private void record(List<Member> answer, long nowNanos) {
+        var keys = keys(answer);
+        if (!keys.equals(history.peekFirst())) {
+            changedNanos = nowNanos;
+            longestAnswer = Math.max(longestAnswer, keys.size());
+            known.replaceAll((_, each) -> new Known(each.member, each.missed + 1));
+            history.remove(keys);
+            history.addFirst(keys);
+            if (history.size() > HISTORY_MAX) {
+                history.removeLast();
+            }
+        }
+        answer.forEach(member -> known.put(key(member), new Known(member, 0)));
+    }
+
+    private void forgetLongMissing(Set<String> listed, int answerSize) {
+        int missedMax = MISSED_TURNS_MAX * known.size() / answerSize;
+        var kept = known.values().stream()
+                .filter(each -> each.missed < missedMax && !listed.contains(key(each.member)))
+                .sorted(Comparator.comparingInt(Known::missed))
+                .limit(MISSING_MAX)
+                .map(each -> key(each.member))
+                .collect(Collectors.toSet());
+        known.keySet().removeIf(key -> !listed.contains(key) && !kept.contains(key));
+    }
+
+    /// The name has no record. That may be a mistake in DNS, so members stay while they are healthy.
+    void onNoSuchName() {
+        missing.addAll(known.keySet());
+    }
+
+    /// An error or silence says nothing about any member.
+    void onNoAnswer() {
+        missing.clear();
+    }
+
+    /// The address of a missing member that is down may go to a stranger, who would pass a health check.
+    ///
+    /// @return whether any was forgotten
+    boolean forgetMissing(Predicate<Member> isDown) {
+        boolean any = known.values().removeIf(each -> missing.contains(key(each.member)) && isDown.test(each.member));
+        missing.retainAll(known.keySet());
+        return any;
+    }
+
+    private static Set<String> keysOfAll(List<Members> answers) {
+        return keys(
+                answers.stream().flatMap(answer -> answer.members().stream()).toList());
+    }
+
+    private static Set<String> keys(Collection<Member> members) {
+        return members.stream().map(PoolMembers::key).collect(Collectors.toSet());
+    }
+
+    private static String key(Member member) {
+        return HostAndPort.format(member.address(), member.port());
+    }
+}
