@@ -6,22 +6,30 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The released versions of Usher, oldest first: what each has written, and its program. *Thread-safe.*
 public enum Release {
-    D903F89,
-    C3BDC7BB;
+    // The first two both call themselves 0.1.0. The script `last` reads the last one's commit here.
+    D903F89("d903f89"),
+    C3BDC7BB("c3bdc7bb"),
+    V0_2_0("516854f8");
 
-    public static final Release LAST = C3BDC7BB;
+    /// The only one whose program a test without the tag `soak` may run, as each build takes time.
+    public static final Release LAST = values()[values().length - 1];
 
     private static final Path RELEASES = Path.of("src", "test", "releases").toAbsolutePath();
     private static final Map<Release, Path> BUILT = new ConcurrentHashMap<>();
 
+    private final String commit;
+
+    Release(String commit) {
+        this.commit = commit;
+    }
+
     public String commit() {
-        return name().toLowerCase(Locale.ROOT);
+        return commit;
     }
 
     /// The committed folder with the files that this release wrote.

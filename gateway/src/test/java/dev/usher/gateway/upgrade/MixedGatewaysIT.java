@@ -62,10 +62,20 @@ class MixedGatewaysIT {
 
     @Test
     void theLastReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
-        var old = install(Release.LAST, "old");
+        serveBesideAndTakeOver(Release.LAST);
+    }
+
+    @Test
+    @Tag("soak")
+    void theSecondReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
+        serveBesideAndTakeOver(Release.C3BDC7BB);
+    }
+
+    private void serveBesideAndTakeOver(Release release) throws Exception {
+        var old = install(release, "old");
         var database = restore(old);
-        var released = old.start(Release.LAST);
-        var today = install(Release.LAST, "today");
+        var released = old.start(release);
+        var today = install(release, "today");
         today.use(database);
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -53,7 +53,7 @@ final class RecordedInstallation implements AutoCloseable {
         var ports = new LocalPorts();
         int adminPort = ports.findFree();
         this.api = new AdminApi(adminPort, credentials.getString("api"));
-        copyFixtures();
+        copy(fixtures, folder);
         edit(
                 "gateway.yaml",
                 text -> text.replace(":8480", ":" + adminPort)
@@ -62,7 +62,7 @@ final class RecordedInstallation implements AutoCloseable {
         edit("data/edge.store-copy.json", text -> text.replace("/FOLDER", folder.toString()));
     }
 
-    private void copyFixtures() throws IOException {
+    static void copy(Path fixtures, Path folder) throws IOException {
         try (var files = Files.walk(fixtures)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 var target = folder.resolve(fixtures.relativize(file).toString().replaceFirst("\\.gz$", ""));
@@ -74,7 +74,8 @@ final class RecordedInstallation implements AutoCloseable {
         }
     }
 
-    /// `valid`, `scoped`, `revoked` or `declared` for an access token, or the first user's `password`.
+    /// `valid`, `scoped`, `revoked`, `declared` or `tenant` for an access token, the first user's `password`, or the
+    /// secret of the pool's `header`.
     String credential(String name) {
         return credentials.getString(name);
     }
@@ -132,15 +133,18 @@ final class RecordedInstallation implements AutoCloseable {
 
     /// Starts today's gateway, and waits until its API answers.
     JavaProcess start(String... options) {
+        return awaitApi(JavaProcess.start(nextLog(), JVM_FLAGS, Usher.class, arguments(folder, options)));
+    }
+
+    JavaProcess start(Release release, String... options) {
+        return awaitApi(release.start(nextLog(), JVM_FLAGS, arguments(folder, options)));
+    }
+
+    static String[] arguments(Path folder, String... options) {
         var arguments = new ArrayList<>(
                 List.of("gateway", folder.resolve("gateway.yaml").toString()));
         arguments.addAll(List.of(options));
-        return awaitApi(JavaProcess.start(nextLog(), JVM_FLAGS, Usher.class, arguments.toArray(String[]::new)));
-    }
-
-    JavaProcess start(Release release) {
-        return awaitApi(release.start(
-                nextLog(), JVM_FLAGS, "gateway", folder.resolve("gateway.yaml").toString()));
+        return arguments.toArray(String[]::new);
     }
 
     private Path nextLog() {
@@ -178,6 +182,30 @@ final class RecordedInstallation implements AutoCloseable {
     static String request(String path, String token) {
         return "POST " + path + " HTTP/1.1\r\nHost: it\r\nAuthorization: Bearer " + token
                 + "\r\nContent-Length: 0\r\n\r\n";
+    }
+
+    /// Makes `director` the only Director of the stored pool.
+    void leadPoolTo(StubDirector director) {
+        var path = "/api/v1/clusters/pool";
+        var change = api.patch(path, api.get(path).etag(), """
+                {"directors": [{"name": "p-2", "address": "127.0.0.1", "services": {"http": %d}}]}""".formatted(director.port()));
+        assertThat(change.status()).as(change.body()).isEqualTo(200);
+    }
+
+    /// @param token one of the pool, with the tenant `acme`
+    void assertPoolSetsHeaders(StubDirector director, String token) {
+        Eventually.holds(
+                "the pool serves",
+                LIMIT,
+                () -> verdict("127.0.0.1", "/pool", token).equals("200"));
+
+        var request = director.received().stream()
+                .filter(each -> each.line().startsWith("POST /pool"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(List.of("Authorization", "X-Licence", "X-Region", "X-Scope-OrgID"))
+                .map(request::field)
+                .containsExactly("Basic " + credential("header"), credential("header"), "eu-west", "acme");
     }
 
     /// Changes the cluster `managed`.

@@ -52,6 +52,7 @@ class ReleasedStoresIT {
             "directors_down",
             "quorum",
             "roster",
+            "discovery",
             "attention",
             "cluster_update_status",
             "connections");
@@ -95,6 +96,9 @@ class ReleasedStoresIT {
             installation.awaitVerdict("127.0.0.1", installation.credential("valid"), "200");
             assertAccessRules(installation);
             assertAnswers(installation, List.of("directors", "clusters", "devices", "clusters/self-managed"));
+            if (hasPools(installation)) {
+                installation.assertPoolSetsHeaders(director, installation.credential("tenant"));
+            }
         }
     }
 
@@ -149,7 +153,17 @@ class ReleasedStoresIT {
         var login = JsonObject.of("email", "admin@localhost", "password", installation.credential("password"));
         assertThat(installation.api.post("/api/v1/sessions", login.encode()).status())
                 .isEqualTo(201);
+        if (hasPools(installation)) {
+            try (var director = StubDirector.answering("stub")) {
+                installation.leadPoolTo(director);
+                installation.assertPoolSetsHeaders(director, installation.credential("tenant"));
+            }
+        }
         assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
+    }
+
+    private static boolean hasPools(RecordedInstallation installation) throws Exception {
+        return answers(installation).containsKey("clusters/pool");
     }
 
     private static void assertAccessRules(RecordedInstallation installation) {

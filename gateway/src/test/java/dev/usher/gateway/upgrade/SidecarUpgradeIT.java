@@ -26,21 +26,23 @@ class SidecarUpgradeIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void sidecarsAreReplacedOneAtATimeUnderLoad(Release release) throws Exception {
-        replaceOneAtATime(release, ClusterKind.MANAGED_TLS);
+    @Test
+    void sidecarsOfTheLastReleaseAreReplacedOneAtATimeUnderLoad() throws Exception {
+        replaceOneAtATime(Release.LAST, ClusterKind.MANAGED_TLS);
     }
 
     @Tag("soak")
     @ParameterizedTest
     @CsvSource({
+        "D903F89, MANAGED_TLS",
         "D903F89, SELF_MANAGED_PLAINTEXT",
         "D903F89, SELF_MANAGED_TLS",
         "D903F89, MANAGED_PLAINTEXT",
-        "C3BDC7BB, SELF_MANAGED_PLAINTEXT"
+        "C3BDC7BB, MANAGED_TLS",
+        "C3BDC7BB, SELF_MANAGED_PLAINTEXT",
+        "V0_2_0, SELF_MANAGED_PLAINTEXT"
     })
-    void sidecarsOfOtherKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {
+    void sidecarsOfOtherReleasesAndKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {
         replaceOneAtATime(release, kind);
     }
 

@@ -112,7 +112,7 @@ final class ResourceSettings {
         if (values.get("balancing") instanceof Map<?, ?> balancing) {
             values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
         }
-        return new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.LAST_RELEASE));
+        return new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.SECOND_RELEASE));
     }
 
     /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.

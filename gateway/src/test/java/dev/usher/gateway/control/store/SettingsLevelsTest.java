@@ -85,7 +85,23 @@ class SettingsLevelsTest {
                     "update.time_zone",
                     "update.canary",
                     "update.allow_version_skip"),
-            Set.of("balancing.panic_threshold", "health.silence_timeout", "update.method: schedule without cron"));
+            Set.of("balancing.panic_threshold", "health.silence_timeout", "update.method: schedule without cron"),
+            Set.of(
+                    "type: pool",
+                    "directors.description",
+                    "balancing.rebalance.close_tcp",
+                    "discover.dns",
+                    "discover.srv",
+                    "discover.service",
+                    "discover.services.*",
+                    "discover.refresh",
+                    "discover.slow_start",
+                    "discover.resolvers",
+                    "services.*.headers.set.*",
+                    "services.*.headers.set.*.secret",
+                    "services.*.headers.set.*.token_attribute",
+                    "services.*.headers.remove",
+                    "services.*.headers.health_checks"));
 
     @Test
     void everyNewKeyAndEveryNewChoiceHasANewLevel() {

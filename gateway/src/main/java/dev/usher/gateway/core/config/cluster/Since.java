@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record Since(int level, Map<String, Integer> choices) {
 
     public static final int FIRST_RELEASE = 1;
-    public static final int LAST_RELEASE = 2;
+    public static final int SECOND_RELEASE = 2;
 
     static Since level(int level) {
         return new Since(level, Map.of());
