@@ -13,6 +13,9 @@ gateway:
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
+  # Each gateway's volume. It needs a tenth more than all spools together, and at least 512Mi more.
+  # Changing it later takes the steps in docs/install/kubernetes.md.
+  volumeSize: 1Gi
   # A pod that stops goes on serving for this long. The load balancer must notice the stop within that time.
   preStopSeconds: 30
   # The exchanges in flight then have this long to finish.
@@ -43,7 +46,7 @@ gateway:
         framing: auto
         director_framing: lf
         source_address: syslog_header
-        # Both spools must fit into the gateway's volume.
+        # Both spools must fit into gateway.volumeSize.
         spool: {size: 256MiB}
         target: {cluster: main, service: syslog_tcp}
       - name: syslog-udp
@@ -58,6 +61,9 @@ gateway:
 services:
   # Many clouds give no load balancer to a Service with both protocols. With false, the Service usher has all ports.
   separateUdp: true
+  # The port that senders use, by the listener's name, if it is not the listener's own: {agents: 443, syslog-udp: 514}.
+  # Keep the listeners themselves above 1023, as CRI-O and containerd before 2.0 let only root bind lower ports.
+  ports: {}
   # The Service usher.
   tcp: {type: LoadBalancer, loadBalancerClass: "", annotations: {}}
   # The Service usher-udp.

@@ -27,16 +27,5 @@ topologySpreadConstraints:
 {{- end }}
 
 {{- define "usher.image" -}}
-{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.2.0)" .Values.image | quote }}
-{{- end }}
-
-{{- define "usher.volumeClaim" -}}
-- metadata: {name: data}
-  spec:
-    accessModes: [ReadWriteOnce]
-    {{- with .Values.storageClass }}
-    storageClassName: {{ quote . }}
-    {{- end }}
-    resources:
-      requests: {storage: 1Gi}
+{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.3.0)" .Values.image | quote }}
 {{- end }}

@@ -92,7 +92,7 @@ spec:
           emptyDir: {sizeLimit: 64Mi}
   # For the sidecar's identity: its enrolment key works only once.
   volumeClaimTemplates:
-    {{- include "usher.volumeClaim" . | nindent 4 }}
+    {{- include "usher.volumeClaim" (dict "size" "1Gi" "all" .Values) | nindent 4 }}
 ---
 # Gives each Director its name in DNS. The gateways decide which of them get traffic, also while one drains.
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "usher.checkVolume" . }}
 {{- $file := include "usher.gatewayFile" . }}
 {{- $config := fromYaml $file }}
 {{- $own := pick $config "admin" "control" "metrics" }}
@@ -84,9 +85,9 @@ spec:
               - secret: {name: usher-store}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
-  # For the copy of the store, with which a new pod serves while PostgreSQL is away.
+  # For the spools, and for the copy of the store, with which a new pod serves while PostgreSQL is away.
   volumeClaimTemplates:
-    {{- include "usher.volumeClaim" . | nindent 4 }}
+    {{- include "usher.volumeClaim" (dict "size" (include "usher.volumeSize" .) "all" .Values) | nindent 4 }}
 ---
 # Gives each gateway its name in DNS. Sidecars must reach one that is starting or draining too.
 apiVersion: v1

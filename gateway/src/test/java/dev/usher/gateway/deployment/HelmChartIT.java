@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.testkit.ExternalProgram;
+import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.config.SidecarSettings;
 import io.vertx.core.json.JsonArray;
@@ -39,10 +40,10 @@ class HelmChartIT {
     private static final Path CHART = Path.of("../docker/kubernetes/chart").toAbsolutePath();
     private static final String POD = "/spec/template/spec";
     private static final String CONTAINER = POD + "/containers/0";
+    private static final String VOLUME_SIZE = "/spec/volumeClaimTemplates/0/spec/resources/requests/storage";
 
     private List<JsonObject> rendered = List.of();
     private JsonObject gateways = new JsonObject();
-    private JsonObject directors = new JsonObject();
 
     @TempDir
     private Path root = Path.of("");
@@ -53,7 +54,6 @@ class HelmChartIT {
     @BeforeEach
     void mountFiles() throws IOException {
         render("{}");
-        directors = manifest("StatefulSet", "director");
         folder = Files.createDirectories(root.resolve("etc/usher"));
         var certificates = new TestCertificates();
         var issued = certificates.issue(root, "issued", "localhost");
@@ -62,7 +62,7 @@ class HelmChartIT {
         Files.writeString(folder.resolve("ca.crt"), certificates.caPem());
         Files.writeString(folder.resolve("store-url"), "postgresql://usher:secret@db:5432/usher\n");
         Files.writeString(folder.resolve("store-key"), "ab".repeat(32) + "\n");
-        Files.writeString(root.resolve("." + at(directors, CONTAINER + "/volumeMounts/1/mountPath")), "key\n");
+        Files.writeString(root.resolve("." + at(directors(), CONTAINER + "/volumeMounts/1/mountPath")), "key\n");
     }
 
     @Test
@@ -96,6 +96,87 @@ class HelmChartIT {
     })
     void aValueThatWouldHaveNoEffectIsRefused(String values, String named) {
         assertThatThrownBy(() -> render(values)).hasMessageContaining(named);
+    }
+
+    @Test
+    void aServiceOffersAListenerAtAnotherPort() throws IOException {
+        render("services: {ports: {agents: 443, syslog-tcp: 514, syslog-udp: 514}}");
+
+        assertThat(Stream.of("usher", "usher-udp")
+                        .flatMap(name -> objects(manifest("Service", name), "/spec/ports"))
+                        .map(port -> port.getInteger("port") + " " + port.getString("targetPort")))
+                .containsExactly("443 agents", "514 syslog-tcp", "514 syslog-udp");
+        assertThat(objects(gateways, CONTAINER + "/ports")).allMatch(port -> port.getInteger("containerPort") > 1023);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {syslog: 514}  | services.ports.syslog: no such listener (expected: one of agents, syslog-tcp, syslog-udp)
+            {agents: 5514} | services.ports: agents and syslog-tcp both have 5514/TCP
+            {agents: 0}    | agents
+            """)
+    void aPortThatNoServiceCanHaveIsRefused(String ports, String message) {
+        assertThatThrownBy(() -> render("services: {ports: " + ports + "}")).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1Gi    | {size: 10GiB}                     | gateway.volumeSize: 1Gi (expected: at least 11546Mi
+            1Gi    | {}                                | at least 1792Mi
+            2G     | {size: 1.25 gi}                   | at least 2048Mi
+            1024Mi | {size: 262145KiB}                 | at least 1025Mi
+            1Ti    | {size: 1MiB, dir: /tmp/spool}     | spool.dir of second: /tmp/spool (expected: below /var/lib/usher
+            """)
+    void spoolsThatDoNotFitAreRefused(String volume, String spool, String message) {
+        assertThatThrownBy(() -> render(withSecondSpool(volume, spool))).hasMessageContaining(message);
+    }
+
+    @Test
+    void onlyTheGatewaysVolumeHasTheGivenSize() throws IOException {
+        render(withSecondSpool("11546Mi", "{size: 10GiB}"));
+
+        assertThat(at(gateways, VOLUME_SIZE)).isEqualTo("11546Mi");
+        assertThat(at(directors(), VOLUME_SIZE)).isEqualTo("1Gi");
+    }
+
+    /// Kubernetes refuses any change of a StatefulSet's volumes. `--reuse-values` gives new keys no defaults.
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{gateway: {volumeSize: null}, services: {ports: null}}"})
+    void valuesOfTheLastReleaseUpgradeWithTheSameVolumesAndServices(String newKeys) throws IOException {
+        var values = withSecondSpool("1Gi", "{size: 10GiB}").replace("volumeSize: 1Gi", "");
+        ExternalProgram.run(
+                root,
+                "sh",
+                "-c",
+                "git -C \"$0\" archive " + Release.LAST.commit() + " | tar -x --one-top-level=released",
+                CHART.toString());
+        render(root.resolve("released"), values);
+        var released = volumesAndServices();
+
+        render(CHART, values, "--is-upgrade", "--values=" + Files.writeString(root.resolve("new.yaml"), newKeys));
+
+        assertThat(volumesAndServices()).isNotEmpty().isEqualTo(released);
+    }
+
+    private List<Object> volumesAndServices() {
+        return rendered.stream()
+                .flatMap(manifest -> switch (manifest.getString("kind")) {
+                    case "StatefulSet" -> Stream.of(at(manifest, "/spec/volumeClaimTemplates"));
+                    case "Service" -> Stream.of(manifest);
+                    default -> Stream.empty();
+                })
+                .toList();
+    }
+
+    private static String withSecondSpool(String volume, String spool) {
+        return """
+                gateway:
+                  volumeSize: %s
+                  config:
+                    listeners:
+                      - {name: first, protocol: udp, address: ":5514", spool: {size: 256MiB}}
+                      - {name: second, protocol: udp, address: ":2055", spool: %s}
+                """.formatted(volume, spool);
     }
 
     @Test
@@ -149,21 +230,26 @@ class HelmChartIT {
                 .containsExactlyInAnyOrderElementsOf(declared.keySet());
     }
 
-    @Test
-    void gracePeriodsOutlastTheDrains() throws IOException {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            30 | {}
+            90 | {gateway: {preStopSeconds: 90, drainSeconds: 120}, directors: {drainSeconds: 300}}
+            """)
+    void gracePeriodsOutlastTheSleepAndTheDrains(int sleep, String values) throws IOException {
+        render(values);
         var gateway = gateway(0).gateway();
         var margin = Duration.ofSeconds(10);
         var preStop = (JsonArray) at(gateways, CONTAINER + "/lifecycle/preStop/exec/command");
 
-        assertThat(preStop).containsExactly("sleep", "30");
+        assertThat(preStop).containsExactly("sleep", Integer.toString(sleep));
 
         assertThat(gracePeriod(gateways))
                 .isGreaterThan(gateway.notReadyPeriod()
-                        .plusSeconds(30)
+                        .plusSeconds(sleep)
                         .plus(gateway.drainTimeout())
                         .plus(margin));
         assertThat(sidecar().drainTimeout()).isPositive();
-        assertThat(gracePeriod(directors))
+        assertThat(gracePeriod(directors()))
                 .isGreaterThan(sidecar().drainTimeout().plus(margin));
     }
 
@@ -192,6 +278,10 @@ class HelmChartIT {
         return objects(manifest("Service", service), "/spec/ports").map(port -> port.getString("protocol"));
     }
 
+    private JsonObject directors() {
+        return manifest("StatefulSet", "director");
+    }
+
     private JsonObject manifest(String kind, String name) {
         return rendered.stream()
                 .filter(each -> at(each, "/kind").equals(kind)
@@ -212,13 +302,19 @@ class HelmChartIT {
         return ((JsonArray) at(manifest, pointer)).stream().map(JsonObject.class::cast);
     }
 
-    @SuppressWarnings("unchecked")
     private void render(String values) throws IOException {
+        render(CHART, values);
+    }
+
+    @SuppressWarnings("unchecked")
+    private void render(Path chart, String values, String... options) throws IOException {
         var file = Files.writeString(root.resolve("values.yaml"), values);
+        var command = Stream.concat(
+                Stream.of(HELM, "template", "--set=image=usher", "--values=" + file, chart.toString()),
+                Stream.of(options));
         rendered = new ArrayList<>();
         new Load(LoadSettings.builder().build())
-                .loadAllFromString(ExternalProgram.run(
-                        root, HELM, "template", "--set=image=usher", "--values=" + file, CHART.toString()))
+                .loadAllFromString(ExternalProgram.run(root, command.toArray(String[]::new)))
                 .forEach(document -> rendered.add(new JsonObject((Map<String, Object>) document)));
         gateways = manifest("StatefulSet", "gateway");
     }

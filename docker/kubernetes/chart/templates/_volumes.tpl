@@ -1,0 +1,72 @@
+{{/* Takes the size and all values (all). */}}
+{{- define "usher.volumeClaim" -}}
+- metadata: {name: data}
+  spec:
+    accessModes: [ReadWriteOnce]
+    {{- with .all.storageClass }}
+    storageClassName: {{ quote . }}
+    {{- end }}
+    resources:
+      requests: {storage: {{ .size }} }
+{{- end }}
+
+{{/* `helm upgrade --reuse-values` gives a new key no default. */}}
+{{- define "usher.volumeSize" -}}
+{{ .Values.gateway.volumeSize | default "1Gi" }}
+{{- end }}
+
+{{/* Takes a size as Kubernetes or Usher writes it. The gateway itself refuses a spool's size that is neither. */}}
+{{- define "usher.bytes" -}}
+{{- $text := toString . | lower }}
+{{- $units := dict "ki" 1024 "mi" 1048576 "gi" 1073741824 "ti" 1099511627776 "m" 1e6 "g" 1e9 "t" 1e12 }}
+{{- mulf (regexFind "[0-9.]+" $text | float64) (get $units (regexFind "[kmgt]i?" $text) | default 1) | int64 }}
+{{- end }}
+
+{{/* Takes a gateway's configuration, and returns the sum of its spools' sizes. */}}
+{{- define "usher.spoolBytes" -}}
+{{- $sum := 0 }}
+{{- range .listeners }}
+{{- if kindIs "map" .spool }}
+{{- $sum = add $sum (include "usher.bytes" (.spool.size | default "1GiB")) }}
+{{- end }}
+{{- end }}
+{{- $sum }}
+{{- end }}
+
+{{/* Says why the spools do not fit into the gateways' volume, or nothing. */}}
+{{- define "usher.spoolMistake" -}}
+{{- $size := include "usher.volumeSize" . }}
+{{- $spools := include "usher.spoolBytes" .Values.gateway.config | int64 }}
+{{- /* The rest is for the file system, the store copy, and what a gateway that stops writes beyond `spool.size`. */}}
+{{- $needed := add $spools (max (div $spools 10) 536870912) }}
+{{- if and $spools (gt $needed (include "usher.bytes" $size | int64)) }}
+{{- printf "gateway.volumeSize: %s (expected: at least %dMi, or a smaller spool.size in gateway.config.listeners). " $size (div (add $needed 1048575) 1048576) }}
+{{- end }}
+{{- range .Values.gateway.config.listeners }}
+{{- if and (kindIs "map" .spool) (regexMatch "^/tmp(/|$)" (toString .spool.dir)) }}
+{{- printf "spool.dir of %s: %s (expected: below /var/lib/usher, as /tmp has 64Mi and ends with the pod). " .name .spool.dir }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* An upgrade that enlarges no spool is never refused for the spools, as chart 0.2.0 installed any; NOTES.txt warns. */}}
+{{- define "usher.checkVolume" -}}
+{{- $enlarged := .Release.IsInstall }}
+{{- if .Release.IsUpgrade }}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace "usher-gateway" }}
+{{- $installed := include "usher.spoolBytes" (get .data "gateway.yaml" | fromYaml) | int64 }}
+{{- $enlarged = gt (include "usher.spoolBytes" $.Values.gateway.config | int64) $installed }}
+{{- end }}
+{{- /* Kubernetes refuses this too, but only after Helm has given the running gateways their larger spools. */}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "gateway" }}
+{{- $installed := (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- $size := include "usher.volumeSize" $ }}
+{{- if ne (include "usher.bytes" $size) (include "usher.bytes" $installed) }}
+{{- fail (printf "gateway.volumeSize: %s (expected: %s, as a StatefulSet's volumes cannot change; see \"Enlarge the gateways' volumes\" in docs/install/kubernetes.md)" $size $installed) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- with and $enlarged (include "usher.spoolMistake" .) }}
+{{- fail (trim .) }}
+{{- end }}
+{{- end }}
