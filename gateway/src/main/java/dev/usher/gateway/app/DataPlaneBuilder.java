@@ -21,6 +21,7 @@ import dev.usher.gateway.data.spool.SpoolOwner;
 import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
+import dev.usher.gateway.data.state.ListenerLoopGuard;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import dev.usher.gateway.data.tls.ReloadableClientCertificate;
 import dev.usher.gateway.data.tracing.RequestTracer;
@@ -45,6 +46,7 @@ final class DataPlaneBuilder {
             DataPlane dataPlane,
             DataPlaneListeners listeners,
             HealthMonitor health,
+            ListenerLoopGuard loopGuard,
             EventLoopWatchdog watchdog,
             GracefulShutdown shutdown,
             GatewayMeters meters,
@@ -94,6 +96,9 @@ final class DataPlaneBuilder {
         var shutdown = new GracefulShutdown(context, dataPlane, listeners, meters);
         var drainer =
                 new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
+        var loopGuard = new ListenerLoopGuard(context.configuration().listeners(), directorStates, reportChange);
+        loopGuard.start(timers);
+        snapshots.onPublished(loopGuard::apply);
         snapshots.onPublished(health::apply);
         snapshots.onPublished(drainer::apply);
         drainer.start(timers);
@@ -105,6 +110,7 @@ final class DataPlaneBuilder {
                 dataPlane,
                 listeners,
                 health,
+                loopGuard,
                 watchdog,
                 shutdown,
                 meters,

@@ -186,6 +186,7 @@ final class Gateway {
         data.listeners().replace(next.listeners(), () -> {
             try {
                 control.reconciler().applyConfiguration(next);
+                data.loopGuard().setListeners(next.listeners());
             } catch (RuntimeException e) {
                 control.reconciler().applyConfiguration(previous);
                 throw e;

@@ -84,7 +84,7 @@ final class GatewayCommand extends BaseCommand {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
-        var configuration = withWarnings(GatewayConfiguration.load(file));
+        var configuration = withWarnings(GatewayConfiguration.loadToRun(file));
         LoggingSetup.install(configuration.log().format());
         MemoryBudget.ofThisProcess()
                 .checkEventLoops(file, configuration.gateway().eventLoops());

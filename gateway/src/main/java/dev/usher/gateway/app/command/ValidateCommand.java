@@ -41,7 +41,7 @@ public final class ValidateCommand extends BaseCommand {
 
     private int validateGatewayOrSidecar() {
         try {
-            return validate(withWarnings(GatewayConfiguration.load(file)));
+            return validate(withWarnings(GatewayConfiguration.loadToRun(file)));
         } catch (ConfigException mistakes) {
             if (!isSidecarFile(mistakes)) {
                 throw mistakes;

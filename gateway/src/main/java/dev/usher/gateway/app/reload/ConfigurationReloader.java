@@ -98,7 +98,7 @@ public final class ConfigurationReloader implements AutoCloseable {
 
     private ReloadResult reload() {
         try {
-            return applyIfReloadable(GatewayConfiguration.load(watcher.file()));
+            return applyIfReloadable(GatewayConfiguration.loadToRun(watcher.file()));
         } catch (ConfigException mistakes) {
             return reject(
                     Outcome.REFUSED,

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.config;
 
+import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -7,15 +8,29 @@ import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Checks what the process, the listeners and the clusters of one file need of each other, once all are read. Listeners
 /// and clusters with mistakes of their own are left out. *Confined to one thread.*
 final class CrossSectionChecks {
     private final List<ListenerTokenCheck> tokenChecks = new ArrayList<>();
+    private final Map<ClusterName, ConfigSection> clusterSections = new HashMap<>();
+    private final Duration dnsWait;
+
+    /// @param dnsWait for the names of Directors that could be listeners; zero to ask no name server
+    CrossSectionChecks(Duration dnsWait) {
+        this.dnsWait = dnsWait;
+    }
+
+    static void addCluster(ClusterSettings cluster, Values values) {
+        values.context(CrossSectionChecks.class).clusterSections.put(cluster.name(), values.source());
+    }
 
     static void addListener(ListenerSettings listener, Values values) {
         values.context(CrossSectionChecks.class).tokenChecks.add(new ListenerTokenCheck(values.source(), listener));
@@ -44,12 +59,21 @@ final class CrossSectionChecks {
             }
         }
         tokenChecks.forEach(check -> check.report(byName));
+        reportLoops(clusters);
         if (!hasStore
                 && tokenChecks.stream()
                         .anyMatch(check ->
                                 RoutingRule.matchDevices(check.listener().routes()))) {
             root.mistake("store", "missing (expected: store, which holds the Devices that device_cluster matches)");
         }
+    }
+
+    private void reportLoops(List<ClusterSettings> clusters) {
+        var listeners = tokenChecks.stream().map(ListenerTokenCheck::listener).toList();
+        ListenerLoops.mistakes(listeners, clusters, _ -> true, dnsWait)
+                .forEach((target, mistake) -> Objects.requireNonNull(
+                                clusterSections.get(target.service().cluster()))
+                        .addMistake("directors", mistake));
     }
 
     private static void reportNeedOfControl(Values root, List<ClusterSettings> clusters) {

@@ -25,6 +25,7 @@ import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ClusterName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,11 +45,13 @@ public record GatewayConfiguration(
         List<ClusterSettings> clusters) {
 
     private static final int VERSION = 1;
+    private static final Duration DNS_WAIT = Duration.ofSeconds(2);
 
     private static final Key<GatewayProcessSettings> GATEWAY = section("gateway", GatewayProcessSettings.KEYS)
             .needsRestart()
             .doc("Settings of the gateway process itself.");
-    private static final Key<List<ClusterSettings>> CLUSTERS = list("clusters", ClusterSettings.KEYS)
+    private static final Key<List<ClusterSettings>> CLUSTERS = list(
+                    "clusters", ClusterSettings.KEYS.check(CrossSectionChecks::addCluster))
             .itemsNamedBy("name")
             .doc("Groups of Directors that get the traffic.");
     private static final Section<HostAndPort> METRICS =
@@ -107,17 +110,22 @@ public record GatewayConfiguration(
 
     /// @throws dev.usher.foundation.configreader.ConfigException with every mistake in it
     public static LoadedConfig<GatewayConfiguration> load(Path file) {
-        return ConfigReader.read(file, GatewayConfiguration::read);
+        return ConfigReader.read(file, root -> read(root, Duration.ZERO));
+    }
+
+    /// Like [#load], for a gateway that is to run with it: also asks DNS whether a Director is one of the listeners.
+    public static LoadedConfig<GatewayConfiguration> loadToRun(Path file) {
+        return ConfigReader.read(file, root -> read(root, DNS_WAIT));
     }
 
     /// @param folder relative paths in `text` are relative to it
     public static LoadedConfig<GatewayConfiguration> parse(
             String name, String text, Path folder, Function<String, @Nullable String> environment) {
-        return ConfigReader.parseYaml(name, text, folder, environment, GatewayConfiguration::read);
+        return ConfigReader.parseYaml(name, text, folder, environment, root -> read(root, Duration.ZERO));
     }
 
-    private static GatewayConfiguration read(ConfigSection root) {
-        return KEYS.read(root, new ConfigUniquenessChecker(), new CrossSectionChecks());
+    private static GatewayConfiguration read(ConfigSection root, Duration dnsWait) {
+        return KEYS.read(root, new ConfigUniquenessChecker(), new CrossSectionChecks(dnsWait));
     }
 
     /// Unlike other sections, `store:` without a value is there, with its defaults.

@@ -68,6 +68,10 @@ public final class ClusterRotationReader {
             return inRotation(service, index, ticker);
         }
         var endpoint = service.hasService(index) ? service.endpoints().endpoint(index) : null;
+        var loop = endpoint == null ? null : endpoint.loop();
+        if (endpoint != null && loop != null) {
+            return new DirectorRotationStatus(0, reason, endpoint.address().service() + ": " + loop, null);
+        }
         var ejection = endpoint == null ? null : endpoint.ejection();
         if (reason == ExclusionReason.EJECTED && endpoint != null && ejection != null) {
             var detail = endpoint.address().service() + ": " + ejection.reason();

@@ -115,6 +115,13 @@ public final class DirectorRuntimeState {
     /// Its health by health checks; if they pass, the first ejection of one of its services.
     public HealthStatus healthStatus() {
         var status = healthCheckStatus;
+        for (var endpoint : endpoints.values()) {
+            var loop = endpoint.loop();
+            if (loop != null && status.health != DirectorHealth.UNKNOWN) {
+                var health = passesHealthChecks() ? DirectorHealth.EJECTED : status.health;
+                return new HealthStatus(health, endpoint.address().service() + ": " + loop, status.sinceNanos);
+            }
+        }
         if (status.health != DirectorHealth.UP || isUpWithoutEjection()) {
             return status;
         }

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Failures of one service of one Director in live traffic, and whether it is ejected for them.
@@ -46,6 +47,9 @@ public final class EndpointHealth {
     /// Whether a request succeeded since the last comparison began.
     volatile boolean succeeded;
 
+    /// Set by [ListenerLoopGuard] only; null if its port is that of no listener.
+    volatile @Nullable Supplier<@Nullable String> loopCheck;
+
     /// Address of a service.
     ///
     /// @param host an IP address or a host name
@@ -78,6 +82,12 @@ public final class EndpointHealth {
 
     public Address address() {
         return address;
+    }
+
+    /// Says how its traffic would return to this gateway; null if it would not.
+    public @Nullable String loop() {
+        var check = loopCheck;
+        return check == null ? null : check.get();
     }
 
     /// Null while it is not ejected.

@@ -56,7 +56,7 @@ public final class EndpointOutlierDetector {
         for (long remaining = directors; remaining != 0; remaining &= remaining - 1) {
             var endpoint = endpoints[Long.numberOfTrailingZeros(remaining)];
             var ejection = endpoint == null ? null : endpoint.ejection();
-            if (endpoint == null || ejection != null && ejection.unreachable()) {
+            if (endpoint == null || endpoint.loop() != null || (ejection != null && ejection.unreachable())) {
                 continue;
             }
             long bit = Long.lowestOneBit(remaining);

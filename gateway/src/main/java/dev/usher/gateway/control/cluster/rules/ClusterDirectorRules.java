@@ -4,19 +4,25 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.core.config.ListenerLoops;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the Directors of a cluster: which can join, their addresses and their services.
 final class ClusterDirectorRules {
+
+    /// Short, as a transaction waits. A Director whose name resolves later gets no traffic if it loops.
+    private static final Duration DNS_WAIT = Duration.ofSeconds(1);
 
     private ClusterDirectorRules() {}
 
@@ -95,6 +101,7 @@ final class ClusterDirectorRules {
             RuleViolationCollector violations) {
         if (body.allEntriesValid()) {
             checkAddresses(context, body, settings, violations);
+            checkLoops(context, settings, violations);
         }
 
         settings.directors().stream()
@@ -125,6 +132,31 @@ final class ClusterDirectorRules {
                     .forEach((unknown, problem) ->
                             violations.addAt("services." + unknown, Code.SERVICE_MISSING, problem));
         }
+    }
+
+    /// Refuses only what the request adds, so that a cluster which already has a loop can still be changed.
+    private static void checkLoops(
+            ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
+        var others = Stream.concat(
+                        context.declared().clusters().stream(),
+                        context.clusters().stream().map(ClusterRow::settings))
+                .filter(cluster -> !cluster.name().equals(settings.name()));
+        var clusters = Stream.concat(others, Stream.of(settings)).toList();
+        var before = context.cluster(settings.name());
+        Predicate<ListenerLoops.Target> isNew = target -> {
+            var old = before == null
+                    ? null
+                    : before.settings().director(target.director().name());
+            return target.service().cluster().equals(settings.name())
+                    && (old == null
+                            || !old.address().equals(target.host())
+                            || !old.services().equals(target.director().services()));
+        };
+        ListenerLoops.mistakes(context.declared().listenerSettings(), clusters, isNew, DNS_WAIT)
+                .forEach((target, mistake) -> violations.addAt(
+                        "directors[" + settings.directors().indexOf(target.director()) + "]",
+                        Code.INVALID_VALUE,
+                        mistake));
     }
 
     /// Ignores addresses that the same Director has in another cluster, which [#checkSelectable] reports.

@@ -1,0 +1,74 @@
+package dev.usher.foundation.address;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// The addresses at which this machine reaches itself. *Immutable.*
+public record MachineAddresses(Set<InetAddress> ofInterfaces) {
+    private static final Set<InetAddress> LOCALHOST =
+            Set.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"));
+
+    /// Asks the system. Without its answer only the loopback addresses are known.
+    public static MachineAddresses read() {
+        try {
+            return new MachineAddresses(NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .collect(Collectors.toUnmodifiableSet()));
+        } catch (SocketException _) {
+            return new MachineAddresses(Set.of());
+        }
+    }
+
+    /// Whether what this machine sends to `destination` arrives at its socket that is bound to `bound`, on the same
+    /// port. A wildcard is bound for both IP versions, and as a destination it means localhost.
+    public boolean arrives(InetAddress destination, InetAddress bound) {
+        if (bound.isAnyLocalAddress()) {
+            return destination.isLoopbackAddress()
+                    || destination.isAnyLocalAddress()
+                    || ofInterfaces.contains(destination);
+        }
+        return destination.isAnyLocalAddress() ? LOCALHOST.contains(bound) : destination.equals(bound);
+    }
+
+    /// Looks hosts up once, and logs nothing. A host without an answer is left out. Blocks.
+    ///
+    /// @param dnsWait for all names together; zero to read only the hosts file
+    public static Map<String, List<InetAddress>> lookUp(Set<String> hosts, Duration dnsWait) {
+        var found = new ConcurrentHashMap<String, List<InetAddress>>();
+        var lookups = hosts.stream()
+                .filter(host -> !findWithoutDns(host, found) && dnsWait.isPositive())
+                .<Callable<Object>>map(host -> () -> found.put(
+                        host, MachineAddressSource.DEFAULT.find(host, null).addresses()))
+                .toList();
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            threads.invokeAll(lookups, dnsWait.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            threads.shutdown();
+        }
+        return Map.copyOf(found);
+    }
+
+    private static boolean findWithoutDns(String host, Map<String, List<InetAddress>> found) {
+        var literal = HostSyntax.parseLiteral(host);
+        try {
+            var addresses = literal == null ? MachineAddressSource.DEFAULT.findInHostsFile(host) : List.of(literal);
+            return !addresses.isEmpty() && found.put(host, addresses) == null;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}
