@@ -180,7 +180,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                 logOnce("no sidecar can connect until the store has its cluster assignment: " + e.getMessage());
                 return false;
             }
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(e.getMessage(), e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

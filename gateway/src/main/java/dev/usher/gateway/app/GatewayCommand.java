@@ -1,8 +1,10 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
+import dev.usher.gateway.app.cli.CommandErrors;
 import dev.usher.gateway.app.process.CompilerPriority;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.MemoryBudget;
@@ -15,12 +17,14 @@ import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,14 +52,29 @@ final class GatewayCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
-        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
-            boolean needsFile = option.longestName().equals("--takeover");
+        var typed = spec.commandLine().getParseResult();
+        if (givenFile != null
+                && typed.matchedOptions().stream().anyMatch(GatewayCommand::replacesFile)
+                && !isFile(givenFile)) {
+            var word = typed.matchedPositional(0).originalStringValues().getFirst();
+            throw wrongUsage(CommandErrors.describeStray(word, spec, typed.originalArgs()));
+        }
+        for (var option : typed.matchedOptions()) {
+            boolean needsFile = !replacesFile(option);
             if (needsFile == (givenFile == null)) {
                 throw wrongUsage(option.longestName()
                         + (needsFile ? " without FILE (expected: both)" : " with FILE (expected: only one of them)"));
             }
         }
         return givenFile == null ? runFromFlags() : run(givenFile, () -> {});
+    }
+
+    private static boolean replacesFile(OptionSpec option) {
+        return !option.longestName().equals("--takeover");
+    }
+
+    private static boolean isFile(Path word) {
+        return Files.exists(word) || word.toString().matches(".*\\.ya?ml");
     }
 
     /// The file and the `data_dir` beside it are in a temporary folder, so that nothing is left behind.
@@ -77,6 +96,10 @@ final class GatewayCommand extends BaseCommand {
         }
         try (var folder = TemporaryFolder.create("usher-")) {
             return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
+        } catch (ConfigException problem) {
+            throw wrongUsage(GatewayFlags.describe(problem));
+        } catch (IOException | UncheckedIOException problem) {
+            throw new IOException(GatewayFlags.withFlags(String.valueOf(problem.getMessage())), problem);
         }
     }
 

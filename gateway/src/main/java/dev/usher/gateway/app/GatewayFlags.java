@@ -1,10 +1,11 @@
 package dev.usher.gateway.app;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.JsonToYaml;
+import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.DirectorAddress;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -15,20 +16,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Stack;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /// The flags of `usher gateway` that stand for a file with one listener and one pool. The file's reader checks them.
 final class GatewayFlags {
     private static final ClusterName POOL = new ClusterName("collectors");
-
-    private static final Pattern URL = Pattern.compile("(?i)http(s)?://([^/]+?)(:\\d+)?/?");
 
     /// The flag behind each part of a key path.
     private static final Map<String, String> FLAGS = Map.of(
@@ -53,19 +47,6 @@ final class GatewayFlags {
             "services.health",
             "--health-port");
 
-    /// Joins `a, b`, which the shell has split, and whose end would be taken for FILE.
-    static final class SpacedList implements IParameterPreprocessor {
-        @Override
-        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
-            while (words.size() > 1
-                    && words.peek().endsWith(",")
-                    && !words.get(words.size() - 2).startsWith("-")) {
-                words.push(words.pop() + words.pop());
-            }
-            return false;
-        }
-    }
-
     enum Protocol {
         HTTP,
         GRPC,
@@ -83,7 +64,7 @@ final class GatewayFlags {
 
     @Option(
             names = "--to",
-            preprocessor = SpacedList.class,
+            preprocessor = TypedArguments.CommaList.class,
             split = ",",
             paramLabel = "HOST:PORT",
             description =
@@ -99,7 +80,7 @@ final class GatewayFlags {
 
     @Option(
             names = "--allow",
-            preprocessor = SpacedList.class,
+            preprocessor = TypedArguments.CommaList.class,
             split = ",",
             paramLabel = "SOURCE",
             description = "Admits only this address, range or CIDR; may be repeated.")
@@ -167,13 +148,21 @@ final class GatewayFlags {
             GatewayConfiguration.parse("flags", yaml, Path.of(""), System::getenv);
             return yaml;
         } catch (ConfigException problem) {
-            throw new IllegalArgumentException(
-                    problem.mistakes().stream()
-                            .map(mistake -> flagOf(mistake.path()) + ": " + mistake.problem())
-                            .distinct()
-                            .collect(Collectors.joining("; ")),
-                    problem);
+            throw new IllegalArgumentException(describe(problem), problem);
         }
+    }
+
+    /// The mistakes of the equivalent file, by their flags.
+    static String describe(ConfigException problem) {
+        return problem.mistakes().stream()
+                .map(mistake -> flagOf(mistake.path()) + ": " + mistake.problem())
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
+    /// Puts the flags in place of the keys of addresses.
+    static String withFlags(String problem) {
+        return problem.replace("admin.address", "--admin").replace("listeners[0].address", "--listen");
     }
 
     /// Whether the health checks connect to a port at which the Directors may take only datagrams.
@@ -190,18 +179,16 @@ final class GatewayFlags {
     }
 
     private boolean connectsWithTls() {
-        return directorsUseTls || directorAuthority != null || hasScheme("https://");
-    }
-
-    private boolean hasScheme(String scheme) {
-        return directors.stream().anyMatch(text -> TypedText.keyword(text).startsWith(scheme));
+        return directorsUseTls
+                || directorAuthority != null
+                || directors.stream().anyMatch(DirectorAddress::needsTls);
     }
 
     private void checkCombination() {
         if (listen == null || directors.isEmpty()) {
             throw new IllegalArgumentException("missing: FILE, or both --listen and --to");
         }
-        if (hasScheme("http://") && connectsWithTls()) {
+        if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
             throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
         }
         if (isUdp() && (listensWithTls() || connectsWithTls())) {
@@ -249,7 +236,6 @@ final class GatewayFlags {
                         "directors",
                         directors.stream()
                                 .map(TypedText::strip)
-                                .map(GatewayFlags::withoutScheme)
                                 .map(this::director)
                                 .toList())
                 .put(
@@ -267,29 +253,23 @@ final class GatewayFlags {
         return pool;
     }
 
-    private static String withoutScheme(String text) {
-        if (text.matches(".*([@?]|://.*/.).*")) {
-            // It may hold a secret, so it is not repeated.
-            throw new IllegalArgumentException(
-                    "--to: a URL with more than host and port (expected: no path, query or user)");
-        }
-        var url = URL.matcher(text);
-        return url.matches()
-                ? url.group(2) + Objects.requireNonNullElse(url.group(3), url.group(1) == null ? ":80" : ":443")
-                : text;
-    }
-
     /// The short form has no place for a second port.
     private Object director(String text) {
         try {
-            var address = PoolKeys.parseAddress(text);
+            DirectorAddress.requireOnlyAddress(text);
+        } catch (IllegalArgumentException problem) {
+            throw new IllegalArgumentException("--to: " + problem.getMessage(), problem);
+        }
+        try {
+            var address = DirectorAddress.parse(text);
             var name = PoolKeys.director(POOL, address, ServiceName.DEFAULT).name();
             return healthPort == null
-                    ? text
+                    ? address.toString()
                     : JsonObject.of("name", name.value(), "address", address.host())
                             .put("services", JsonObject.of(service(), address.port(), "health", healthPort));
         } catch (IllegalArgumentException problem) {
-            throw new IllegalArgumentException("--to: " + text + " (expected: " + HostAndPort.EXPECTED + ")", problem);
+            throw new IllegalArgumentException(
+                    "--to: " + text + " (expected: " + DirectorAddress.EXPECTED + ")", problem);
         }
     }
 

@@ -129,7 +129,8 @@ public final class Usher extends BaseCommand.Group {
                 .setErr(terminal.err())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
-                .setParameterExceptionHandler((problem, _) -> CommandErrors.printWrongUsage(problem))
+                .setParameterExceptionHandler(
+                        (problem, words) -> CommandErrors.printWrongUsage(problem, List.of(words)))
                 .setExecutionExceptionHandler(Usher::fail);
     }
 

@@ -28,7 +28,10 @@ class ConsoleMembersIT extends BrowserTestCase {
         form.fill("Cluster name", "few", "Addresses", first + "\n127.0.0.1:99999");
         form.click("Next");
         form.assertError("Addresses", "Address 2: .*99999");
-        form.fill("Addresses", first, "Service", "http");
+        form.fill("Addresses", "http://" + first + "\nhttps://" + second);
+        form.click("Next");
+        form.assertError("Addresses", ".*http:// with TLS.*");
+        form.fill("Addresses", "http://" + first + "/", "Service", "http");
         finishWizard(form);
         assertThat(rowNames(page)).hasCount(2);
 

@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /// Describes found and expected values in mistakes, and suggests the nearest known key.
 public final class ConfigMistakeWording {
 
-    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cntrl}\\p{Cf}\\u00A0]");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]");
     private static final int SHOWN_CHARACTERS_MAX = 60;
 
     private ConfigMistakeWording() {}
@@ -35,7 +35,11 @@ public final class ConfigMistakeWording {
     }
 
     static String printable(String text) {
-        var clean = CONTROL_CHARACTER.matcher(text).replaceAll("\uFFFD");
+        var clean = CONTROL_CHARACTER
+                .matcher(text)
+                .replaceAll(found -> found.group().charAt(0) < 0x80
+                        ? "\uFFFD"
+                        : "<U+%04X>".formatted(found.group().codePointAt(0)));
         return clean.length() <= SHOWN_CHARACTERS_MAX ? clean : clean.substring(0, SHOWN_CHARACTERS_MAX) + "…";
     }
 

@@ -5,12 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -37,7 +41,15 @@ public final class ConfigReader {
             Path file, Function<String, @Nullable String> environment, Function<ConfigSection, T> reader) {
         var folder = file.toAbsolutePath().getParent();
         var secrets = new SecretResolver(folder == null ? file : folder, environment, Origin.FILE);
-        return read(file.toString(), parse(file), secrets, reader);
+        try (var text = open(file)) {
+            return read(file.toString(), text, secrets, reader);
+        } catch (ConfigException problem) {
+            boolean undecoded = problem.mistakes().getFirst().problem().equals(YamlNodeParser.NOT_UTF_8);
+            throw undecoded ? withMalformedByte(file, problem) : problem;
+        } catch (IOException problem) {
+            throw new ConfigException(
+                    file.toString(), "", "cannot be read: " + problem + " (expected: a readable YAML file)");
+        }
     }
 
     /// Reads YAML text.
@@ -50,11 +62,7 @@ public final class ConfigReader {
             Path folder,
             Function<String, @Nullable String> environment,
             Function<ConfigSection, T> reader) {
-        return read(
-                name,
-                YamlNodeParser.parse(name, new StringReader(text)),
-                new SecretResolver(folder, environment, Origin.FILE),
-                reader);
+        return read(name, new StringReader(text), new SecretResolver(folder, environment, Origin.FILE), reader);
     }
 
     /// Decodes UTF-8, or what a byte order mark announces, and drops that mark. Malformed text is an IOException.
@@ -112,14 +120,17 @@ public final class ConfigReader {
     }
 
     private static <T> LoadedConfig<T> read(
-            String name, MappingNode root, SecretResolver secrets, Function<ConfigSection, T> reader) {
-
+            String name, Reader in, SecretResolver secrets, Function<ConfigSection, T> reader) {
+        var text = new LookAlikeCharacters(name, in);
         var mistakes = new ConfigMistakeCollector(name);
-        var value = read(root, mistakes, secrets, reader);
+        var value = read(text.parse(), mistakes, secrets, reader);
         if (value == null || !mistakes.isEmpty()) {
-            throw new ConfigException(mistakes.mistakes());
+            throw text.explain(mistakes.mistakes());
         }
-        return new LoadedConfig<>(value, mistakes.warnings());
+        return new LoadedConfig<>(
+                value,
+                Stream.concat(text.warnings().stream(), mistakes.warnings().stream())
+                        .toList());
     }
 
     private static <T> @Nullable T read(
@@ -130,21 +141,34 @@ public final class ConfigReader {
         return new ConfigSection(root.getValue(), new ConfigPosition("", 1, 1), mistakes, secrets).readBy(reader);
     }
 
-    private static MappingNode parse(Path file) {
+    private static Reader open(Path file) throws IOException {
         if (!Files.exists(file)) {
             throw new ConfigException(file.toString(), "", "no such file (expected: a YAML file)");
         }
         if (Files.isDirectory(file)) {
             throw new ConfigException(file.toString(), "", "a folder (expected: a YAML file)");
         }
-        try (var stream = Files.newInputStream(file)) {
-            if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new ConfigException(file.toString(), "", FILE_TOO_LARGE);
+        if (Files.size(file) > FILE_BYTES_MAX) {
+            throw new ConfigException(file.toString(), "", FILE_TOO_LARGE);
+        }
+        return decode(Files.newInputStream(file));
+    }
+
+    /// Reads the file again, as a decoder does not tell where it has failed.
+    private static ConfigException withMalformedByte(Path file, ConfigException problem) {
+        try {
+            var bytes = ByteBuffer.wrap(Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
+            var text = CharBuffer.allocate(bytes.remaining());
+            if (!StandardCharsets.UTF_8.newDecoder().decode(bytes, text, true).isError()) {
+                return problem;
             }
-            return YamlNodeParser.parse(file.toString(), decode(stream));
-        } catch (IOException problem) {
-            throw new ConfigException(
-                    file.toString(), "", "cannot be read: " + problem + " (expected: a readable YAML file)");
+            var before = text.flip().toString();
+            int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+            int column = before.length() - before.lastIndexOf('\n');
+            var found = YamlNodeParser.NOT_UTF_8 + "; the byte here is 0x%02X".formatted(bytes.get());
+            return new ConfigException(List.of(new ConfigMistake(file.toString(), line, column, "", found)));
+        } catch (IOException _) {
+            return problem;
         }
     }
 }

@@ -248,6 +248,13 @@ public final class ConfigSection {
                 && list.getValue().stream().anyMatch(ScalarNode.class::isInstance);
     }
 
+    /// The texts of the scalars in a list that is read elsewhere, which also reports their mistakes.
+    public List<String> scalarItems(String key) {
+        var silent =
+                new ConfigSection(List.copyOf(entries.values()), position, new ConfigMistakeCollector(""), secrets);
+        return silent.values(key, "", text -> text);
+    }
+
     /// A list of scalars; empty if absent. Invalid items are left out.
     public <T> List<T> values(String key, String expected, Function<String, T> parser) {
         return items(

@@ -37,6 +37,7 @@ public final class YamlDocument {
     private final String name;
     private final SecretResolver secrets;
     private final ConfigMistakeCollector mistakes;
+    private final LookAlikeCharacters characters;
     private final MappingNode root;
     private final IdentityHashMap<Node, Map<String, NodeTuple>> children = new IdentityHashMap<>();
     private final Map<String, @Nullable Object> values;
@@ -62,10 +63,11 @@ public final class YamlDocument {
         this.name = name;
         this.secrets = new SecretResolver(folder, environment::get, SecretResolver.Origin.FILE);
         this.mistakes = new ConfigMistakeCollector(name);
-        this.root = YamlNodeParser.parse(name, new StringReader(text));
+        this.characters = new LookAlikeCharacters(name, new StringReader(text));
+        this.root = characters.parse();
         this.values = map(root, "");
         if (!mistakes.isEmpty()) {
-            throw new ConfigException(mistakes.mistakes());
+            throw characters.explain(mistakes.mistakes());
         }
     }
 
@@ -96,7 +98,8 @@ public final class YamlDocument {
             position = ConfigPosition.of("", entry.getKeyNode());
             node = entry.getValueNode();
         }
-        return new ConfigMistake(name, position.line(), position.column(), path(pointer), problem);
+        return characters.withCharacter(
+                new ConfigMistake(name, position.line(), position.column(), path(pointer), problem));
     }
 
     /// The entry for one step of a pointer; an item of a list is its own key.

@@ -1,5 +1,7 @@
 package dev.usher.membership.app;
 
+import dev.usher.foundation.address.BindFailure;
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.log.ProcessOutput;
@@ -122,8 +124,9 @@ public final class SidecarMain {
             try (var _ = new ServerSocket(port, 1, address)) {
                 LOG.log(Level.DEBUG, "port {0} of {1} is free", port, address);
             } catch (IOException e) {
-                return "port " + port + " of " + self.address() + ": " + e.getMessage()
-                        + " (expected: a free port on an address of this machine)";
+                var setting = "cluster.directors for " + director;
+                return BindFailure.describe(HostAndPort.format(self.address(), port), setting, e)
+                        + (port == self.port() ? "" : "; without tls the next port is used too");
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -48,6 +50,8 @@ public final class AccessTokenCommands {
 
         @Option(
                 names = "--listener",
+                preprocessor = TypedArguments.CommaList.class,
+                split = ",",
                 paramLabel = "LISTENER",
                 converter = NameConverter.class,
                 description = "Valid at this listener; may be repeated. Default: all.")
@@ -55,12 +59,15 @@ public final class AccessTokenCommands {
 
         @Option(
                 names = "--source",
+                preprocessor = TypedArguments.CommaList.class,
+                split = ",",
                 paramLabel = "SOURCE",
                 description = "Valid from this address, range or CIDR; may be repeated. Default: everywhere.")
         private List<String> sources = new ArrayList<>();
 
         @Option(
                 names = "--attribute",
+                preprocessor = TypedArguments.CommaList.class,
                 paramLabel = "NAME=VALUE",
                 description = "An attribute, such as tenant=acme; may be repeated.")
         private List<String> attributes = new ArrayList<>();
@@ -84,7 +91,11 @@ public final class AccessTokenCommands {
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
-            var all = byName("--attribute", attributes).mergeIn(byName("attribute of " + name, ownAttributes));
+            // A value may have commas, so only one before NAME= begins the next attribute.
+            var given = attributes.stream()
+                    .flatMap(text -> Stream.of(text.split(", *(?=" + NameSyntax.REGEX + "=)", -1)))
+                    .toList();
+            var all = byName("--attribute", given).mergeIn(byName("attribute of " + name, ownAttributes));
             if (!all.isEmpty()) {
                 body.put("attributes", all);
             }

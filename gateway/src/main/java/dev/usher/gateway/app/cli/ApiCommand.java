@@ -1,11 +1,13 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedPath;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.SavedContexts.Login;
 import dev.usher.gateway.app.client.AdminApiClient;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -50,6 +52,22 @@ public abstract class ApiCommand extends OutputCommand {
             client = loggedInClient();
         }
         return client;
+    }
+
+    final KnownNames knownNames() throws IOException {
+        return new KnownNames(apiClient());
+    }
+
+    /// The names for words that [KnownNames.Converter] has taken.
+    final List<String> namesOf(ResourceKind kind, List<String> words) throws IOException {
+        var names = new ArrayList<String>();
+        for (var word : words) {
+            if (kind != ResourceKind.DIRECTOR && !NameSyntax.isValid(word)) {
+                throw wrongUsage("NAME: " + word + " (expected: " + NameSyntax.EXPECTED + ")");
+            }
+            names.add(kind == ResourceKind.DIRECTOR ? knownNames().director(word) : word);
+        }
+        return names;
     }
 
     private AdminApiClient loggedInClient() throws IOException {

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.foundation.address.BindFailure;
 import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -60,7 +61,7 @@ record BrowserLogin(ApiCommand command, AdminApiClient client) {
             server.start();
             return server;
         } catch (BindException e) {
-            throw new IOException("--callback-port: " + port + " (expected: a free port)", e);
+            throw new IOException(BindFailure.describe("127.0.0.1:" + port, "--callback-port", e), e);
         }
     }
 

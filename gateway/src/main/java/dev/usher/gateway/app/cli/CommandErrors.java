@@ -4,8 +4,12 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.foundation.configreader.ConfigMistakeWording;
 import dev.usher.gateway.app.client.AdminApiException;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +37,7 @@ public final class CommandErrors {
     private CommandErrors() {}
 
     /// Prints the mistake, and one line on what to do. Returns the exit code.
-    public static int printWrongUsage(ParameterException problem) {
+    public static int printWrongUsage(ParameterException problem, List<String> words) {
         var command = problem.getCommandLine();
         var message = String.valueOf(problem.getMessage())
                 .replaceFirst("^Invalid value for (?:option '([^']+)'[^:]*|positional [^(]*\\((\\w+)\\)):", "$1$2:");
@@ -46,13 +50,41 @@ public final class CommandErrors {
                     ? command.getCommandSpec().optionsMap().keySet()
                     : command.getSubcommands().keySet();
             var nearest = ConfigMistakeWording.nearest(word, known);
-            message =
-                    word + (flag ? ": unknown flag" : known.isEmpty() ? ": unexpected argument" : ": unknown command");
+            message = !flag && known.isEmpty()
+                    ? describeStray(command.getUnmatchedArguments().getFirst(), command.getCommandSpec(), words)
+                    : word + (flag ? ": unknown flag" : ": unknown command");
             hint = nearest == null ? "" : "Did you mean " + nearest + "? ";
         }
         command.getErr().println(escapeLine(message));
         command.getErr().println(hint + "See '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return BaseCommand.USAGE;
+    }
+
+    /// Refuses a word that belongs to no flag. If it follows a flag with several values, shows how to write the list.
+    public static String describeStray(String stray, CommandSpec command, List<String> words) {
+        int start = Math.max(0, words.lastIndexOf(stray));
+        int end = start;
+        while (start > 0 && !words.get(start).startsWith("-")) {
+            start--;
+        }
+        while (end < words.size() && !words.get(end).startsWith("-")) {
+            end++;
+        }
+        var flagAndValue = words.get(start).split("=", 2);
+        var option = command.optionsMap().get(flagAndValue[0]);
+        if (option == null || !(option.preprocessor() instanceof TypedArguments.CommaList)) {
+            return withoutSecret(stray.replaceFirst("=.*", "")) + ": unexpected argument";
+        }
+        var values = Stream.concat(Stream.of(flagAndValue).skip(1), words.subList(start + 1, end).stream())
+                .map(value -> withoutSecret(value.replaceAll("^,|,$", "")))
+                .filter(value -> !value.isEmpty());
+        return withoutSecret(stray) + ": unexpected argument (expected: a comma between values, as in "
+                + flagAndValue[0] + " " + values.collect(Collectors.joining(",")) + ")";
+    }
+
+    /// A URL may have a password or a key.
+    private static String withoutSecret(String word) {
+        return word.replaceFirst("(?<=://).*@", "").replaceFirst("\\?.*", "");
     }
 
     public static String describeUnreadable(Exception problem) {
@@ -62,7 +94,22 @@ public final class CommandErrors {
 
     public static String describe(AdminApiException refusal, CommandSpec command) {
         return refusal.describe(reason -> describe(reason, command))
-                + (refusal.code().equals("session_unknown") ? "\nLog in again with 'usher login'." : "");
+                + (refusal.code().equals("session_unknown") ? "\nLog in again with 'usher login'." : "")
+                + existingNames(refusal, command);
+    }
+
+    /// A line with the names of the kind of object that was not found.
+    private static String existingNames(AdminApiException refusal, CommandSpec command) {
+        var kind = ResourceKind.parse(refusal.code().replaceFirst("_not_found$", ""))
+                .filter(each -> each != ResourceKind.TOKEN);
+        try {
+            var names = kind.isPresent() && command.userObject() instanceof ApiCommand api
+                    ? api.knownNames().of(kind.get())
+                    : List.<String>of();
+            return names.isEmpty() ? "" : "\nThese exist: " + KnownNames.list(names);
+        } catch (IOException | RuntimeException _) {
+            return ""; // The refusal is complete without them.
+        }
     }
 
     private static String describe(AdminApiException.Reason reason, CommandSpec command) {

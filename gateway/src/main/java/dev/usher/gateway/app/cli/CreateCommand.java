@@ -98,6 +98,8 @@ final class CreateCommand {
 
         @Option(
                 names = "--service",
+                preprocessor = TypedArguments.CommaList.class,
+                split = ",",
                 paramLabel = "NAME=PORT",
                 description = "A data port, such as http=4318; may be repeated.")
         private Map<String, Integer> services = new LinkedHashMap<>();
@@ -117,6 +119,7 @@ final class CreateCommand {
     abstract static class ClusterCreation extends Creation {
         @Option(
                 names = "--allow",
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "SOURCE",
                 description = "Admits only this address, range or CIDR; may be repeated.")
@@ -157,6 +160,7 @@ final class CreateCommand {
     static final class NewPool extends ClusterCreation {
         @Option(
                 names = "--directors",
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "DIRECTOR",
                 converter = PoolCommand.MemberConverter.class,
@@ -171,6 +175,7 @@ final class CreateCommand {
 
         @Option(
                 names = "--service",
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "NAME=PORT",
                 description = "A data port of discovered Directors, such as http=4318; may be repeated.")
@@ -211,6 +216,7 @@ final class CreateCommand {
         @Option(
                 names = "--directors",
                 required = true,
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "DIRECTOR",
                 converter = PoolCommand.MemberConverter.class,
@@ -301,7 +307,7 @@ final class CreateCommand {
                     .put("type", type)
                     .put("address", address)
                     .put("cluster", cluster)
-                    .put("director", director);
+                    .put("director", director == null ? null : knownNames().director(TypedText.strip(director)));
             return print(create(ResourceKind.DEVICE, body), _ -> "");
         }
     }

@@ -47,7 +47,7 @@ final class DrainCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var director = argument.name(this);
+        var director = argument.resolve(this);
         var client = apiClient();
         var path = "/directors/" + director;
         var body = new JsonObject().put("timeout", timeout.toMillis() + "ms").put("force", force);
@@ -84,7 +84,7 @@ final class DrainCommand extends ApiCommand {
     }
 
     private String sentence(JsonObject response) {
-        var director = argument.name(this);
+        var director = argument.name;
         var state = director + " is drained: nothing in flight at this gateway.";
         if (!isDrained(response)) {
             int inFlight = response.getInteger("in_flight");
@@ -116,15 +116,18 @@ final class DrainCommand extends ApiCommand {
                 arity = "1..2",
                 hideParamSyntax = true,
                 paramLabel = "DIRECTOR",
-                converter = NameConverter.class,
-                description = "Its name, alone or after the word director.")
+                converter = KnownNames.Converter.class,
+                description = KnownNames.DIRECTOR_FORMS + " The word director may come first.")
         private List<String> words = new ArrayList<>();
 
-        String name(OutputCommand command) {
+        private String name = "";
+
+        String resolve(ApiCommand command) throws IOException {
             if (words.size() > 1 && !words.getFirst().equalsIgnoreCase("director")) {
                 throw command.wrongUsage(String.join(" ", words) + " (expected: NAME, or director NAME)");
             }
-            return words.getLast();
+            name = command.knownNames().director(words.getLast());
+            return name;
         }
     }
 
@@ -137,12 +140,12 @@ final class DrainCommand extends ApiCommand {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            var director = argument.name(this);
+            var director = argument.resolve(this);
             return print(apiClient().post("/directors/" + director + "/undrain", new JsonObject()), this::sentence);
         }
 
         private String sentence(JsonObject response) {
-            var director = argument.name(this);
+            var director = argument.name;
             var state = response.getString("state");
             // The response usually comes before the sidecar's next report.
             if (state.equals("withdrawn")) {

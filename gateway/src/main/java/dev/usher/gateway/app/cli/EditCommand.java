@@ -33,7 +33,8 @@ final class EditCommand extends NamedObjectsCommand {
             throw wrongUsage("NAME: " + names.size() + " names (expected: one)");
         }
 
-        var object = reader().named(kind, names).getFirst();
+        var reader = reader();
+        var object = reader.named(kind, names).getFirst();
         // Learns before anything is typed whether this user can change this object.
         long revision = Objects.requireNonNullElse(object.getLong("revision"), 1L);
         apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), revision);

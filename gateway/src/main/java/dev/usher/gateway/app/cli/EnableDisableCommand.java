@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,7 +18,7 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KIND", description = "cluster, pool or director.")
     private Kind kind = Kind.CLUSTER;
 
-    @Parameters(index = "1", paramLabel = "NAME", converter = NameConverter.class, description = "Its name.")
+    @Parameters(index = "1", paramLabel = "NAME", converter = KnownNames.Converter.class, description = "Its name.")
     private String name = "";
 
     @Command(
@@ -33,6 +34,8 @@ abstract sealed class EnableDisableCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException {
+        name = namesOf(kind == Kind.DIRECTOR ? ResourceKind.DIRECTOR : ResourceKind.CLUSTER, List.of(name))
+                .getFirst();
         if (kind == Kind.POOL) {
             ResourceReader.requirePool(apiClient().get("/clusters/" + name));
         }

@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
         description = "Creates the single-use key with which a Director's sidecar enrols, replacing an earlier one.")
 final class EnrolmentKeyCommand extends ApiCommand {
 
-    @Parameters(paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
+    @Parameters(
+            paramLabel = "DIRECTOR",
+            converter = KnownNames.Converter.class,
+            description = KnownNames.DIRECTOR_FORMS)
     private String director = "";
 
     @Option(names = "--setup", description = "Prints the commands for a new machine, with the key in them.")
@@ -24,6 +27,7 @@ final class EnrolmentKeyCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException {
+        director = knownNames().director(director);
         var response = apiClient().post("/directors/" + director + "/enrolment-key", new JsonObject());
         var key = AdminApiClient.requireText(response, "enrolment_key");
         if (setup) {

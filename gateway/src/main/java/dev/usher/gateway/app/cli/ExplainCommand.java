@@ -89,6 +89,10 @@ final class ExplainCommand extends ApiCommand {
             throw wrongUsage("--token: (not shown) (expected: the id or name of a token, never its value)");
         }
         var response = apiClient().get("/explain?" + query());
+        if (AdminApiClient.items(response).isEmpty() && !(listener + token).isEmpty()) {
+            correctFilters();
+            response = apiClient().get("/explain?" + query());
+        }
         var items = AdminApiClient.items(response);
         if (items.isEmpty()) {
             note("Gateway " + response.getString("gateway") + " has nothing that matches. It remembers only its own"
@@ -100,6 +104,16 @@ final class ExplainCommand extends ApiCommand {
         }
         print(response, _ -> items.stream().map(ExplainCommand::describe).collect(Collectors.joining("\n")));
         return items.isEmpty() && !requestId.isEmpty() ? 1 : 0;
+    }
+
+    /// The gateway finds nothing for a name that does not exist, or differs in case.
+    private void correctFilters() throws IOException {
+        if (!listener.isEmpty()) {
+            listener = KnownNames.among("--listener", listener, knownNames().of(ResourceKind.LISTENER));
+        }
+        if (!token.isEmpty() && !token.matches("[0-9a-f]{32}")) {
+            token = KnownNames.among("--token", token, knownNames().of(ResourceKind.TOKEN));
+        }
     }
 
     private String query() {

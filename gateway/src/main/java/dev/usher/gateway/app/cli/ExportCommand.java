@@ -22,7 +22,12 @@ final class ExportCommand extends ApiCommand {
             description = "directors, clusters, pools, devices or tokens. Default: all.")
     private @Nullable ResourceKind only;
 
-    @Parameters(index = "1..*", paramLabel = "NAME", converter = NameConverter.class, description = "Only these.")
+    @Parameters(
+            index = "1..*",
+            split = ",",
+            paramLabel = "NAME",
+            converter = KnownNames.Converter.class,
+            description = "Only these.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -48,7 +53,7 @@ final class ExportCommand extends ApiCommand {
                                     && object.getValue("replaced_by") == null)
                             .filter(object -> !ResourceSettings.hasExpired(
                                     object, context().ticker()))
-                    : reader.named(kind, names).stream();
+                    : reader.named(kind, namesOf(kind, names)).stream();
             manifest.put(
                     kind.plural(),
                     new JsonArray(objects.map(object -> ResourceSettings.portable(kind, object))

@@ -2,7 +2,6 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeText;
 
-import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.api.resource.diagnostics.ActivityExportFormat;
 import dev.usher.gateway.core.config.process.LogSettings.Format;
@@ -42,6 +41,8 @@ final class GetCommand extends ApiCommand {
 
     @Parameters(
             index = "1..*",
+            split = ",",
+            converter = KnownNames.Converter.class,
             paramLabel = "NAME",
             description = "Only these; gateways and listeners with routes, certificates and refusals.")
     private List<String> names = new ArrayList<>();
@@ -71,11 +72,8 @@ final class GetCommand extends ApiCommand {
         if (kind == ResourceKind.STATUS && !names.isEmpty()) {
             kind = ResourceKind.GATEWAY;
         }
-        for (var name : names) {
-            boolean named = kind.hasNames();
-            if (!named || !NameSyntax.isValid(name)) {
-                throw wrongUsage(name + " (expected: " + (named ? NameSyntax.EXPECTED : "nothing after " + kind) + ")");
-            }
+        if (!names.isEmpty() && !kind.hasNames()) {
+            throw wrongUsage(names.getFirst() + " (expected: nothing after " + kind + ")");
         }
         if (limit != null && limit < 1) {
             throw wrongUsage("--limit: " + limit + " (expected: at least 1)");
@@ -88,7 +86,7 @@ final class GetCommand extends ApiCommand {
             throw wrongUsage("--watch: with status (expected: another kind)");
         }
         if (export != null) {
-            return export(export, query);
+            return export(export);
         }
         boolean pools = ResourceKind.onlyPools(spec);
         if (pools && spec.commandLine().getParseResult().hasMatchedOption("--type")) {
@@ -99,15 +97,39 @@ final class GetCommand extends ApiCommand {
             return print(
                     reader.client().get("/status"), status -> TextTable.format(SettingsDifference.flatten(status)));
         }
-        return watch ? watch(reader, query) : printOnce(reader, read(reader, query), !query.isEmpty());
+        names = namesOf(kind, names);
+        if (watch) {
+            return watch(reader, queryToWatch());
+        }
+        var page = read(reader, query);
+        if (!query.isEmpty() && AdminApiClient.items(page).isEmpty()) {
+            page = read(reader, correctedQuery());
+        }
+        return printOnce(reader, page, !query.isEmpty());
+    }
+
+    private String correctedQuery() throws IOException {
+        filters.correct(kind, knownNames());
+        return filters.query(kind, context().ticker());
+    }
+
+    /// What a filter names may come into being later.
+    private String queryToWatch() throws IOException {
+        try {
+            return correctedQuery();
+        } catch (KnownNames.UnknownNameException unknown) {
+            note("warning: " + unknown.getMessage());
+            return filters.query(kind, context().ticker());
+        }
     }
 
     /// Prints page by page, as the log may be larger than the memory.
-    private int export(ActivityExportFormat file, String query) throws IOException {
+    private int export(ActivityExportFormat file) throws IOException {
         if (kind != ResourceKind.ACTIVITY || watch || format != Format.TABLE) {
             throw wrongUsage("--export (expected: only with activity, and without --watch or --output)");
         }
         var client = apiClient();
+        var query = correctedQuery();
         out().print(file.header());
         client.forEachPage(
                 "/activity" + query, Objects.requireNonNullElse(limit, Integer.MAX_VALUE), EXPORT_PAGES_MAX, page -> {

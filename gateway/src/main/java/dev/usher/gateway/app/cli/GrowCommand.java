@@ -22,9 +22,10 @@ final class GrowCommand extends ClusterCommand {
 
     @Option(
             names = "--directors",
+            preprocessor = TypedArguments.CommaList.class,
             split = ",",
             paramLabel = "DIRECTOR",
-            converter = NameConverter.class,
+            converter = KnownNames.Converter.class,
             description = "The two newcomers. They count once they have joined and are healthy.")
     private @Nullable List<String> directors;
 
@@ -49,6 +50,7 @@ final class GrowCommand extends ClusterCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkFlags();
+        directors = directors == null ? null : namesOf(ResourceKind.DIRECTOR, directors);
         var status = send();
         if (dryRun) {
             return print(status, _ -> "The request is valid. Nothing was changed.\n");

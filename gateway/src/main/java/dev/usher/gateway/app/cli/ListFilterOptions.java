@@ -2,8 +2,11 @@ package dev.usher.gateway.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.client.AdminApiException;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,6 +67,38 @@ final class ListFilterOptions {
         return cluster;
     }
 
+    /// Gives the filters that name something its exact name. The gateway answers any other with an empty list.
+    ///
+    /// @throws KnownNames.UnknownNameException if there is no such thing
+    void correct(ResourceKind kind, KnownNames known) throws IOException {
+        if (kind != ResourceKind.TOKEN) {
+            cluster = correct(cluster, typed -> KnownNames.among("--cluster", typed, known.of(ResourceKind.CLUSTER)));
+        }
+        director = correct(
+                director,
+                typed -> KnownNames.among("--director", known.director(typed), known.of(ResourceKind.DIRECTOR)));
+        listener = correct(listener, typed -> KnownNames.among("--listener", typed, known.of(ResourceKind.LISTENER)));
+        user = correct(user, typed -> ActivityFilterValues.find(known.client(), "user", typed));
+        object = correct(object, typed -> ActivityFilterValues.find(known.client(), "object", typed));
+        action = correct(action, typed -> ActivityFilterValues.find(known.client(), "action", typed));
+    }
+
+    private interface Lookup {
+        String find(String typed) throws IOException;
+    }
+
+    /// The filter stays as it is for a user who may not read the values that exist.
+    private static String correct(String typed, Lookup lookup) throws IOException {
+        try {
+            return typed.isEmpty() ? typed : lookup.find(TypedText.strip(typed));
+        } catch (AdminApiException refusal) {
+            if (refusal.status() != 403) {
+                throw refusal;
+            }
+            return typed;
+        }
+    }
+
     /// Empty, or a query with its question mark.
     ///
     /// @throws IllegalArgumentException for a filter that the kind does not have
@@ -73,17 +108,17 @@ final class ListFilterOptions {
                 : Instant.ofEpochMilli(ticker.epochMillis()).minus(since).toString();
         var given = new JsonObject()
                 .put("--search", search)
-                .put("--status", status)
-                .put("--state", state)
-                .put("--type", type)
-                .put("--connection", connection)
+                .put("--status", TypedText.keyword(status))
+                .put("--state", TypedText.keyword(state))
+                .put("--type", TypedText.keyword(type))
+                .put("--connection", TypedText.keyword(connection))
                 .put("--attention", attention ? "true" : "")
                 .put("--cluster", kind == ResourceKind.TOKEN ? "" : cluster)
-                .put("--director", director)
-                .put("--listener", listener)
-                .put("--user", user)
-                .put("--object", object)
-                .put("--action", action)
+                .put("--director", TypedText.strip(director))
+                .put("--listener", TypedText.strip(listener))
+                .put("--user", TypedText.strip(user))
+                .put("--object", TypedText.strip(object))
+                .put("--action", TypedText.strip(action))
                 .put("--since", from);
         given.getMap().values().removeIf(""::equals);
         var query = new StringBuilder();

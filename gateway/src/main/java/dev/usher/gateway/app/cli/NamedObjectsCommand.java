@@ -18,9 +18,10 @@ abstract class NamedObjectsCommand extends ApiCommand {
 
     @Parameters(
             index = "1..*",
+            split = ",",
             paramLabel = "NAME",
-            converter = NameConverter.class,
-            description = "Its name; of a token also its id.")
+            converter = KnownNames.Converter.class,
+            description = "Its name; of a token also its id, and of a Director its address.")
     List<String> names = new ArrayList<>();
 
     @Option(
@@ -34,6 +35,7 @@ abstract class NamedObjectsCommand extends ApiCommand {
         if (!cluster.isEmpty() && kind != ResourceKind.TOKEN) {
             throw wrongUsage("--cluster: " + cluster + " (expected: only with tokens)");
         }
+        names = namesOf(kind, names);
         return new ResourceReader(apiClient(), cluster, ResourceKind.onlyPools(spec));
     }
 }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.foundation.address.HostAndPort;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
@@ -24,7 +25,7 @@ final class PoolCommand extends BaseCommand.Group {
     static final class MemberConverter implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
-            return isAddress(value) ? TypedText.strip(value) : new OutputCommand.NameConverter().convert(value);
+            return isAddress(value) ? TypedText.strip(value) : new KnownNames.Converter().convert(value);
         }
     }
 
@@ -35,14 +36,6 @@ final class PoolCommand extends BaseCommand.Group {
     /// An item of a request's `directors`.
     static Object entry(String director) {
         return isAddress(director) ? director : JsonObject.of("name", director);
-    }
-
-    private static boolean matches(JsonObject member, String director) {
-        return member.getString("name").equals(director)
-                || member.getJsonObject("services").stream()
-                        .anyMatch(service -> service.getValue() instanceof Integer port
-                                && HostAndPort.format(member.getString("address"), port)
-                                        .equalsIgnoreCase(director));
     }
 
     abstract static class Change extends ApiCommand {
@@ -58,8 +51,12 @@ final class PoolCommand extends BaseCommand.Group {
                 split = ",",
                 paramLabel = "DIRECTOR",
                 converter = MemberConverter.class,
-                description = "HOST:PORT, or the name of a Director.")
+                description = "HOST:PORT, a URL, or the name of a Director.")
         List<String> directors = new ArrayList<>();
+
+        final boolean matches(JsonObject member, String director) {
+            return KnownNames.isDirector(member, pool, director);
+        }
 
         /// The names and addresses of the Directors that the pool shall have.
         abstract Stream<String> after(List<JsonObject> members) throws IOException;
@@ -113,8 +110,13 @@ final class PoolCommand extends BaseCommand.Group {
         @Override
         Stream<String> after(List<JsonObject> members) throws IOException {
             for (var director : directors) {
-                if (members.stream().noneMatch(member -> matches(member, director))) {
-                    throw new IOException(director + " (expected: a Director of pool " + pool + ")");
+                var found = members.stream()
+                        .filter(member -> matches(member, director))
+                        .toList();
+                if (found.isEmpty() || (found.size() > 1 && !isAddress(director))) {
+                    throw new IOException(escapeLine(director + " (expected: a Director of pool " + pool + "). "
+                            + (found.isEmpty() ? "These exist: " : "It could be: ")
+                            + KnownNames.list(ResourceReader.names(found.isEmpty() ? members : found))));
                 }
             }
             return members.stream()

@@ -173,12 +173,21 @@ final class RolloutCommand extends BaseCommand.Group {
     @Command(name = "skip", description = "Leaves a Director out of the rollout.")
     static final class Skip extends WatchableCommand {
 
-        @Parameters(index = "1", paramLabel = "DIRECTOR", converter = NameConverter.class, description = "Its name.")
+        @Parameters(
+                index = "1",
+                paramLabel = "DIRECTOR",
+                converter = KnownNames.Converter.class,
+                description = KnownNames.DIRECTOR_FORMS)
         private String director = "";
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return show(apiClient().post(path("rollout/skip"), JsonObject.of("director", director)), "completed");
+            return show(
+                    apiClient()
+                            .post(
+                                    path("rollout/skip"),
+                                    JsonObject.of("director", knownNames().director(director))),
+                    "completed");
         }
     }
 }

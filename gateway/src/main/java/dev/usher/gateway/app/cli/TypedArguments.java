@@ -8,13 +8,39 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Stack;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /// Lets all commands read numbers, durations and paths as the configuration file does.
 public final class TypedArguments {
+
+    /// For each flag with several values. Joins `a, b`, which the shell has split, and drops spaces around commas.
+    public static final class CommaList implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
+            while (words.size() > 1 && continues(words.peek(), words.get(words.size() - 2))) {
+                words.push(words.pop() + words.pop());
+            }
+            if (!words.isEmpty() && flag.splitRegex().equals(",")) {
+                words.push(Stream.of(words.pop().split(",", -1))
+                        .map(TypedText::strip)
+                        .collect(Collectors.joining(",")));
+            }
+            return false;
+        }
+
+        private static boolean continues(String word, String next) {
+            return (word.endsWith(",") && !next.startsWith("-")) || next.startsWith(",");
+        }
+    }
 
     private TypedArguments() {}
 

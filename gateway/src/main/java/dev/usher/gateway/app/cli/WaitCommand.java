@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
@@ -43,7 +45,8 @@ final class WaitCommand extends ApiCommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "NAME",
-            converter = NameConverter.class,
+            split = ",",
+            converter = KnownNames.Converter.class,
             description = "Their names.")
     private List<String> names = new ArrayList<>();
 
@@ -58,6 +61,7 @@ final class WaitCommand extends ApiCommand {
         if (!kind.hasTraffic()) {
             throw wrongUsage("KIND: " + kind + " (expected: director or cluster)");
         }
+        names = kind == ResourceKind.DIRECTOR ? names : namesOf(kind, names);
         var missing = await(this, kind, names, goal, timeout);
         var state = goal.name().toLowerCase(Locale.ROOT);
         names.forEach(name -> note(kind + " " + name
@@ -81,7 +85,12 @@ final class WaitCommand extends ApiCommand {
             for (var name : List.copyOf(missing.keySet())) {
                 client.setResponseTimeout(responseTimeout(timeout.minusNanos(ticker.nanos() - start)));
                 try {
-                    missing.put(name, obstacle(client, "/" + kind.plural() + "/" + name, goal));
+                    // An address may get its Director only later, by discovery.
+                    var exact = kind != ResourceKind.DIRECTOR
+                                    || (NameSyntax.isValid(name) && HostSyntax.parseLiteral(name) == null)
+                            ? name
+                            : command.knownNames().director(name);
+                    missing.put(name, obstacle(client, "/" + kind.plural() + "/" + exact, goal));
                 } catch (IOException problem) {
                     if (!isOutage(problem)) {
                         throw problem;

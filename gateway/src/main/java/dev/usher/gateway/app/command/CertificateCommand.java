@@ -4,6 +4,7 @@ import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.control.certificate.CertificateGenerator;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
 import dev.usher.membership.mesh.MeshPem;
@@ -106,6 +107,7 @@ public final class CertificateCommand extends BaseCommand.Group {
                 names = "--host",
                 required = true,
                 arity = "1..*",
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "HOST",
                 converter = HostConverter.class,

@@ -3,6 +3,7 @@ package dev.usher.gateway.app.command;
 import dev.usher.gateway.app.cli.AccessTokenCommands;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.control.token.AccessTokenRules;
 import dev.usher.gateway.core.model.Permission;
@@ -69,6 +70,7 @@ public final class TokenCommand extends BaseCommand.Group {
 
         @Option(
                 names = "--permission",
+                preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "PERMISSION",
                 description = "With --api: ${COMPLETION-CANDIDATES}. Default: those to read.")

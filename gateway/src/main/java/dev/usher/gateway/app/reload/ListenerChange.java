@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.reload;
 
+import dev.usher.foundation.address.BindFailure;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.core.config.listener.ListenerReload;
@@ -156,8 +157,11 @@ public final class ListenerChange {
         } catch (ForeignSpoolException cause) {
             throw new IOException("listener " + settings.name() + ": " + cause.getMessage(), cause);
         } catch (IOException cause) {
-            throw new IOException(
-                    "listener " + settings.name() + ": " + settings.address() + " (" + cause.getMessage() + ")", cause);
+            var key = "listeners[" + planned.indexOf(listener) + "].address";
+            var problem = Objects.requireNonNullElse(
+                    BindFailure.describeKnown(settings.address().toString(), key, cause),
+                    settings.address() + " (" + cause.getMessage() + ")");
+            throw new IOException("listener " + settings.name() + ": " + problem, cause);
         }
     }
 

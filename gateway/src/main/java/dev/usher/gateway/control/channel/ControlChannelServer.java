@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.channel;
 
 import com.google.protobuf.Message;
+import dev.usher.foundation.address.BindFailure;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
@@ -114,9 +115,11 @@ public final class ControlChannelServer {
             configurations.targetRevisions().forEach(dependencies.clusterStates()::setTargetRevision);
             this.tick = Timers.on(((ContextInternal) context).nettyEventLoop())
                     .every(ControlStreamHandler.CHECK_INTERVAL, streamHandler::tick);
-        } catch (RuntimeException problem) {
+        } catch (Exception problem) { // Vert.x throws a failed bind without declaring it.
             vertx.close().await();
-            throw new IOException("control: " + settings.address() + " (" + problem.getMessage() + ")", problem);
+            throw new IOException(
+                    "control: " + BindFailure.describe(settings.address().toString(), "control.address", problem),
+                    problem);
         }
     }
 

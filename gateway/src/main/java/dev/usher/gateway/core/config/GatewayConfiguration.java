@@ -45,7 +45,7 @@ public record GatewayConfiguration(
         List<ClusterSettings> clusters) {
 
     private static final int VERSION = 1;
-    private static final Duration DNS_WAIT = Duration.ofSeconds(2);
+    private static final Duration DNS_WAIT = Duration.ofSeconds(5);
 
     private static final Key<GatewayProcessSettings> GATEWAY = section("gateway", GatewayProcessSettings.KEYS)
             .needsRestart()

@@ -245,7 +245,9 @@ class AdminCommandsIT {
     @Test
     void printsTheErrorOfTheGateway() {
         assertThat(usher("get", "directors", "director-9")).isOne();
-        assertThat(err).hasToString("director-9 (expected: the name of a Director) [404 director_not_found]\n");
+        assertThat(err)
+                .hasToString("director-9 (expected: the name of a Director) [404 director_not_found]\n"
+                        + "These exist: director-1, director-2, director-3\n");
     }
 
     @Test

@@ -49,7 +49,7 @@ class DeviceAccountsIT extends CommandFixture {
         assertThat(ids("--search 0.2. --listener udp")).containsExactly("192.0.2.9/udp", "192.0.2.10/udp");
         assertThat(ids("--director d-1")).containsExactly("192.0.2.9/tcp");
         assertThat(ids("--cluster made")).hasSize(4);
-        assertThat(ids("--cluster other")).isEmpty();
+        assertThat(ids("--cluster eu-west")).isEmpty();
         assertThat(run("get devices --state gone").failed(1)).contains("gone (expected: active, silent or not_seen)");
     }
 

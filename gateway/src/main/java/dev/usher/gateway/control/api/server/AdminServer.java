@@ -1,5 +1,7 @@
 package dev.usher.gateway.control.api.server;
 
+import dev.usher.foundation.address.BindFailure;
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.certificate.CertificateFileOptions;
@@ -54,12 +56,16 @@ public final class AdminServer {
             AdminServerBinding admin,
             @Nullable AdminServerBinding metrics,
             AdminApiDependencies dependencies) {
-        return listen(vertx, admin, connections -> AdminRouter.adminRouter(vertx, dependencies, connections))
+        return listen(
+                        vertx,
+                        admin,
+                        "admin.address",
+                        connections -> AdminRouter.adminRouter(vertx, dependencies, connections))
                 .compose(adminServer -> {
                     if (metrics == null) {
                         return Future.succeededFuture(new AdminServer(admin, adminServer, null));
                     }
-                    return listen(vertx, metrics, _ -> AdminRouter.metrics(vertx, dependencies))
+                    return listen(vertx, metrics, "metrics.address", _ -> AdminRouter.metrics(vertx, dependencies))
                             .map(metricsServer -> new AdminServer(admin, adminServer, metricsServer))
                             .recover(failure -> adminServer.close().transform(_ -> Future.failedFuture(failure)));
                 });
@@ -103,7 +109,10 @@ public final class AdminServer {
     }
 
     private static Future<HttpServer> listen(
-            Vertx vertx, AdminServerBinding binding, Function<AdminConnectionLimiter, Router> routerFactory) {
+            Vertx vertx,
+            AdminServerBinding binding,
+            String key,
+            Function<AdminConnectionLimiter, Router> routerFactory) {
         var connections = new AdminConnectionLimiter();
         var router = routerFactory.apply(connections);
         var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsOptions(connections::add));
@@ -125,7 +134,9 @@ public final class AdminServer {
                 })
                 .listen()
                 .recover(failure -> Future.failedFuture(new IOException(
-                        "cannot listen on " + binding.host() + ":" + binding.port() + " (" + failure.getMessage() + ")",
+                        "cannot listen on "
+                                + BindFailure.describe(
+                                        HostAndPort.format(binding.host(), binding.port()), key, failure),
                         failure)));
     }
 

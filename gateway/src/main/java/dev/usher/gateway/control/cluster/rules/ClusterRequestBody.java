@@ -1,17 +1,18 @@
 package dev.usher.gateway.control.cluster.rules;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.ValueOrReportedMistake;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.DirectorAddress;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -55,7 +56,7 @@ public record ClusterRequestBody(
             return of(
                     section,
                     ClusterSettings.NAME.read(section),
-                    withHealthDefaults(section, settings, entries),
+                    withHealthDefaults(section, withTlsOfUrls(section, settings, entries, context), entries),
                     entries);
         }
         return of(section, ClusterSettings.NAME.read(section), settings, readNewEntries(section, settings, context));
@@ -84,10 +85,11 @@ public record ClusterRequestBody(
         var given = Objects.requireNonNull(OTHER_KEYS.readPart(before, section));
         if (before.isPool()) {
             var entries = readPoolEntries(section, given, context);
+            var pool = withTlsOfUrls(section, given, entries, context);
             return of(
                     section,
                     before.name(),
-                    section.containsKey("health") ? withHealthDefaults(section, given, entries) : given,
+                    section.containsKey("health") ? withHealthDefaults(section, pool, entries) : pool,
                     entries);
         }
         int oldPort = before.coordinationPort();
@@ -99,14 +101,27 @@ public record ClusterRequestBody(
         return of(section, before.name(), settings, directors);
     }
 
-    private static List<DirectorEntry> readPoolEntries(
-            ConfigSection section, ClusterSettings pool, ValidationContext context) {
-        var existing = PoolKeys.servicesOf(pool.directors());
+    private static ServiceName onlyService(ConfigSection section, ClusterSettings pool, ValidationContext context) {
         var routed = context.declared().listenerSettings().stream()
                 .flatMap(listener -> RoutingRule.servicesOf(listener.routes()).stream())
                 .filter(route -> route.cluster().equals(pool.name()))
                 .map(ServiceTarget::service);
-        var service = PoolKeys.onlyService(section, Stream.concat(existing.stream(), routed));
+        return PoolKeys.onlyService(section, Stream.concat(PoolKeys.servicesOf(pool.directors()).stream(), routed));
+    }
+
+    private static ClusterSettings withTlsOfUrls(
+            ConfigSection section, ClusterSettings pool, List<DirectorEntry> entries, ValidationContext context) {
+        var urls = section.scalarItems("directors").stream().filter(DirectorAddress::needsTls);
+        boolean keepsMembers = urls.count() < entries.size()
+                && entries.stream().anyMatch(entry -> pool.director(entry.name()) != null);
+        return pool.withPolicies(
+                PoolKeys.withTlsOfUrls(pool.policies(), onlyService(section, pool, context), section, keepsMembers));
+    }
+
+    private static List<DirectorEntry> readPoolEntries(
+            ConfigSection section, ClusterSettings pool, ValidationContext context) {
+        var existing = PoolKeys.servicesOf(pool.directors());
+        var service = onlyService(section, pool, context);
         if (existing.size() > 1 && section.hasScalarItem("directors")) {
             section.addMistake(
                     "directors",
@@ -114,8 +129,8 @@ public record ClusterRequestBody(
                             + NameListFormatter.format(existing) + ")");
         }
         return section.list(
-                "directors", entry -> readPoolEntry(entry, pool, context), HostAndPort.EXPECTED, (path, text) -> {
-                    var director = PoolKeys.director(pool.name(), PoolKeys.parseAddress(text), service);
+                "directors", entry -> readPoolEntry(entry, pool, context), DirectorAddress.EXPECTED, (path, text) -> {
+                    var director = PoolKeys.director(pool.name(), DirectorAddress.parse(text), service);
                     var member = pool.directors().stream()
                             .filter(each -> each.address().equalsIgnoreCase(director.address())
                                     && each.services().equals(director.services()));

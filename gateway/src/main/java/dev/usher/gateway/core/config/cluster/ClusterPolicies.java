@@ -63,6 +63,12 @@ public record ClusterPolicies(
         return ConfigReader.parseStoredJson(json, KEYS::read);
     }
 
+    ClusterPolicies withService(ServiceName name, ServiceSettings value) {
+        var next = new HashMap<>(services);
+        next.put(name, value);
+        return new ClusterPolicies(balancing, health, retry, next, update, discover);
+    }
+
     ClusterPolicies withHealth(HealthSettings value) {
         return new ClusterPolicies(balancing, value, retry, services, update, discover);
     }

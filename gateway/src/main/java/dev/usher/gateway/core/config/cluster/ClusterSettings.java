@@ -1,6 +1,5 @@
 package dev.usher.gateway.core.config.cluster;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.setting.Key;
@@ -78,7 +77,7 @@ public record ClusterSettings(
             .withShortItems()
             .check((_, values) -> checkCount(values))
             .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
-                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port`."
+                    + PoolKeys.SIZE_MAX + ", and with one service each can be written as `host:port` or as a URL."
                     + " Required without `discover`.");
     private static final Key<ClusterPolicies> POLICIES = Keys.flat("policies", ClusterPolicies.KEYS);
     private static final Section<ClusterSettings> UNCHECKED = Section.of(
@@ -139,21 +138,25 @@ public record ClusterSettings(
         }
         var pool = Objects.requireNonNullElse(values.find(NAME), BLANK.name);
         var registry = ConfigUniquenessChecker.of(values);
-        var routed = registry.serviceReferences().stream()
-                .filter(each -> each.cluster().equals(pool))
-                .map(ConfigUniquenessChecker.ServiceReference::service);
-        var service = PoolKeys.onlyService(source, routed);
-        return source.list(key, reader, HostAndPort.EXPECTED, (_, text) -> {
-            var director = PoolKeys.director(pool, PoolKeys.parseAddress(text), service);
+        var service = onlyService(values);
+        return source.list(key, reader, DirectorAddress.EXPECTED, (_, text) -> {
+            var director = PoolKeys.director(pool, DirectorAddress.parse(text), service);
             registry.checkUniqueName(source, key, "Director name", director.name());
             return director;
         });
     }
 
+    private static ServiceName onlyService(Values values) {
+        var routed = ConfigUniquenessChecker.of(values).serviceReferences().stream()
+                .filter(each -> each.cluster().equals(values.find(NAME)))
+                .map(ConfigUniquenessChecker.ServiceReference::service);
+        return PoolKeys.onlyService(values.source(), routed);
+    }
+
     private static ClusterPolicies policiesOf(Values values) {
         return isPool(values)
                 ? PoolKeys.withHealthDefaults(
-                        values.get(POLICIES),
+                        PoolKeys.withTlsOfUrls(values.get(POLICIES), onlyService(values), values.source(), false),
                         serviceNames(values.get(POLICIES), values.get(DIRECTORS)),
                         values.source())
                 : values.get(POLICIES);

@@ -54,7 +54,7 @@ public final class PoolKeys {
                 : ManagementMode.SELF_MANAGED;
     }
 
-    /// Parses the short form of a Director, `host:port`.
+    /// Parses `host:port` of a server.
     public static HostAndPort parseAddress(String text) {
         var address = HostAndPort.parse(text);
         if (address.port() == 0) {
@@ -101,6 +101,38 @@ public final class PoolKeys {
                 given.contains("service") || services.isEmpty() || services.contains(health.service())
                         ? health.service()
                         : Collections.min(services)));
+    }
+
+    /// Turns TLS on for `service` if a Director is written as an `https://` URL. TLS is a setting of the whole service,
+    /// so a URL that contradicts it is a mistake.
+    ///
+    /// @param keepsMembers whether the pool keeps Directors that it had, whose connections must stay as they are
+    public static ClusterPolicies withTlsOfUrls(
+            ClusterPolicies policies, ServiceName service, ConfigSection pool, boolean keepsMembers) {
+        var addresses = pool.scalarItems("directors");
+        var settings = policies.services().getOrDefault(service, ServiceSettings.DEFAULT);
+        boolean https = addresses.stream().anyMatch(DirectorAddress::needsTls);
+        var expected = " (expected: TLS to all Directors or to none; services." + service + ".tls decides)";
+        if ((https || settings.tls() != null) && addresses.stream().anyMatch(DirectorAddress::forbidsTls)) {
+            pool.addMistake("directors", "http:// with TLS" + expected);
+        } else if (https && settings.tls() == null) {
+            if (!keepsMembers && settings.protocol() != ServiceSettings.Protocol.H2C && !decidesTls(pool, service)) {
+                return policies.withService(
+                        service,
+                        new ServiceSettings(settings.protocol(), new ServiceSettings.Tls("", ""), settings.headers()));
+            }
+            pool.addMistake("directors", "https:// in a pool without TLS" + expected);
+        }
+        return policies;
+    }
+
+    private static boolean decidesTls(ConfigSection pool, ServiceName service) {
+        var given = new ArrayList<Boolean>();
+        pool.revisit(
+                "services",
+                services -> services.revisit(
+                        service.value(), one -> one.revisit("tls", tls -> given.add(tls.hasValue("enabled")))));
+        return given.contains(true);
     }
 
     /// The services that any of `directors` has.

@@ -1,0 +1,124 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.foundation.address.HostSyntax;
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.config.cluster.DirectorAddress;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
+
+/// Finds what a typed word means among the names that a gateway has, or says which names exist.
+record KnownNames(AdminApiClient client) {
+
+    static final String DIRECTOR_FORMS = "Its name, CLUSTER/NAME as in the log, or its address.";
+
+    private static final int SHOWN_MAX = 40;
+
+    /// The word means nothing that exists.
+    static final class UnknownNameException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnknownNameException(String message) {
+            super(escapeLine(message));
+        }
+    }
+
+    /// Takes a name, and the other ways to write a Director. Such a word must pass [#director] before it is sent.
+    static final class Converter implements ITypeConverter<String> {
+        @Override
+        public String convert(String typed) {
+            var word = TypedText.strip(typed);
+            return word.matches(NameSyntax.REGEX + "/" + NameSyntax.REGEX)
+                            || word.matches("[\\w.:/\\[\\]-]*:[\\w.:/\\[\\]-]+")
+                    ? word
+                    : new OutputCommand.NameConverter().convert(word);
+        }
+    }
+
+    /// The name of the one Director that `typed` means. A valid name that means none is returned for the gateway to
+    /// refuse, so it also serves somebody who may not read Directors.
+    String director(String typed) throws IOException {
+        boolean isName = NameSyntax.isValid(typed);
+        List<JsonObject> all;
+        try {
+            // A host with dots is a valid name too.
+            if (isName && (!typed.contains(".") || client.find("/directors/" + typed) != null)) {
+                return typed;
+            }
+            all = new ResourceReader(client, "").all(ResourceKind.DIRECTOR);
+        } catch (AdminApiException refusal) {
+            if (isName) {
+                return typed;
+            }
+            throw refusal;
+        }
+        var found = ResourceReader.names(all.stream()
+                .filter(each -> isDirector(each, each.getString("cluster", ""), typed))
+                .toList());
+        if (found.size() > 1) {
+            throw new UnknownNameException(typed + ": several Directors (expected: one of " + list(found) + ")");
+        }
+        if (found.isEmpty() && !isName) {
+            throw new UnknownNameException(
+                    typed + " (expected: the name or address of a Director: " + list(ResourceReader.names(all)) + ")");
+        }
+        return found.isEmpty() ? typed : found.getFirst();
+    }
+
+    /// Whether `typed` is its name, `CLUSTER/NAME`, its host, or its host with one of its ports.
+    static boolean isDirector(JsonObject director, String cluster, String typed) {
+        var name = director.getString("name");
+        if (typed.equalsIgnoreCase(name) || typed.equalsIgnoreCase(cluster + "/" + name)) {
+            return true;
+        }
+        if (!(director.getValue("address") instanceof String host)) {
+            return false;
+        }
+        try {
+            var address = DirectorAddress.parse(typed);
+            var ports = director.getJsonObject("services", JsonObject.of()).getMap();
+            return isSameHost(host, address.host())
+                    && (ports.containsValue(address.port())
+                            || Integer.valueOf(address.port()).equals(director.getValue("port")));
+        } catch (IllegalArgumentException _) {
+            return isSameHost(host, typed);
+        }
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        var literal = HostSyntax.parseLiteral(one);
+        return literal == null ? one.equalsIgnoreCase(other) : literal.equals(HostSyntax.parseLiteral(other));
+    }
+
+    List<String> of(ResourceKind kind) throws IOException {
+        return ResourceReader.names(
+                kind.isReported()
+                        ? AdminApiClient.items(GatewayPrinter.read(client, kind, List.of(), Integer.MAX_VALUE))
+                        : new ResourceReader(client, "").all(kind));
+    }
+
+    /// The one of `known` that `typed` is, whatever its case.
+    static String among(String flag, String typed, Collection<String> known) throws UnknownNameException {
+        return Stream.concat(
+                        known.stream().filter(typed::equals), known.stream().filter(typed::equalsIgnoreCase))
+                .findFirst()
+                .orElseThrow(() -> new UnknownNameException(flag + ": " + typed + " (expected: "
+                        + (known.isEmpty() ? "one that exists, and there is none" : list(known)) + ")"));
+    }
+
+    static String list(Collection<String> names) {
+        var sorted = new TreeSet<>(names);
+        return sorted.stream().limit(SHOWN_MAX).collect(Collectors.joining(", "))
+                + (sorted.size() > SHOWN_MAX ? " and " + (sorted.size() - SHOWN_MAX) + " more" : "");
+    }
+}
