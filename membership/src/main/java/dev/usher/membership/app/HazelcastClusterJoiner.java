@@ -4,8 +4,10 @@ import dev.usher.foundation.time.Backoff;
 import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
+import dev.usher.membership.discovery.SeparationCounter;
 import dev.usher.membership.hazelcast.HazelcastMember;
 import dev.usher.membership.hazelcast.HazelcastMemberListener;
+import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.statemachine.RosterPublishSchedule;
 import dev.usher.membership.statemachine.SidecarEvent;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// the running member where possible; otherwise the member leaves and rejoins once a majority is present
 /// without it.
 ///
+/// A slow machine can leave Hazelcast in a state from which it never joins or merges. So a member whose join has failed
+/// starts alone the next time, and one that stays without a majority although it finds other sidecars is replaced.
+///
 /// Joining, leaving and reconfiguring take seconds and run on threads of their own, one at a time; the
 /// target may change meanwhile. *Confined to the event loop.*
 final class HazelcastClusterJoiner {
@@ -32,11 +37,15 @@ final class HazelcastClusterJoiner {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration TURN_RETRY_DELAY = Duration.ofSeconds(1);
 
+    /// At least 20 s, in which Hazelcast has tried four times to merge.
+    private static final int SEARCHES_BEFORE_REJOIN = 10;
+
     private final SidecarTaskExecutor loop;
     private final Consumer<SidecarEvent> events;
     private final Backoff backoff =
             new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30), new Random()::nextDouble);
     private final RosterPublishSchedule publishSchedule = new RosterPublishSchedule();
+    private final SeparationCounter separation = new SeparationCounter(SEARCHES_BEFORE_REJOIN);
     private long sequence;
     private @Nullable JoinTarget desiredTarget;
     private @Nullable JoinedCluster current;
@@ -44,6 +53,8 @@ final class HazelcastClusterJoiner {
     private boolean operationRunning;
     private boolean requestingTurn;
     private boolean publishing;
+    private boolean lastJoinFailed;
+    private boolean hasMajority;
 
     /// The cluster to join, and the own Director in it.
     record JoinTarget(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self) {
@@ -191,11 +202,13 @@ final class HazelcastClusterJoiner {
 
     private void join(JoinTarget target) {
         operationRunning = true;
+        boolean alone = lastJoinFailed;
+        lastJoinFailed = true;
         loop.runOnNewThread("join", () -> {
             var listener = new JoinedClusterListener();
             try {
                 var address = InetAddress.getByName(target.self().address());
-                var member = HazelcastMember.join(target.cluster(), target.self(), address, listener);
+                var member = HazelcastMember.join(target.cluster(), target.self(), address, alone, listener);
                 loop.post(() -> onJoined(new JoinedCluster(target, member, listener)));
             } catch (RuntimeException e) {
                 loop.post(() -> retryJoinLater(target, describe(e)));
@@ -207,6 +220,10 @@ final class HazelcastClusterJoiner {
 
     private void onJoined(JoinedCluster joined) {
         var target = joined.target();
+        if (joined.listener().shutDown) {
+            retryJoinLater(target, "Hazelcast shut down unexpectedly");
+            return;
+        }
         LOG.log(
                 Level.INFO,
                 "{0} of cluster {1}: joined at {2}:{3,number,#}",
@@ -216,10 +233,33 @@ final class HazelcastClusterJoiner {
                 target.self().port());
         operationRunning = false;
         backoff.reset();
+        lastJoinFailed = false;
         current = joined;
         publishSchedule.reset();
-        events.accept(new SidecarEvent.MembersChanged(joined.member().presentDirectors()));
+        onMembersChanged(joined, joined.member().presentDirectors());
         reconcile();
+    }
+
+    private void onMembersChanged(JoinedCluster joined, Set<String> present) {
+        var directors = joined.target().cluster().directors();
+        long count =
+                directors.stream().filter(each -> present.contains(each.name())).count();
+        hasMajority = new DirectorQuorum((int) count, directors.size()).reached();
+        if (hasMajority) {
+            separation.reset();
+        }
+        events.accept(new SidecarEvent.MembersChanged(present));
+    }
+
+    /// A member without a majority can leave without costing the cluster its quorum.
+    private void rejoinIfSeparatedForLong(JoinedCluster joined) {
+        if (!hasMajority && !operationRunning && separation.count()) {
+            LOG.log(
+                    Level.WARNING,
+                    "cluster {0}: other sidecars run, but have not merged with this one; joining again",
+                    joined.target().cluster().name());
+            leave(joined);
+        }
     }
 
     private void retryJoinLater(JoinTarget target, String problem) {
@@ -260,9 +300,17 @@ final class HazelcastClusterJoiner {
     /// Listener of one membership, called on Hazelcast's threads. Ignores what arrives after its end.
     private final class JoinedClusterListener implements HazelcastMemberListener {
 
+        /// Set on the event loop, for a shutdown that arrives before the result of the join.
+        private boolean shutDown;
+
         @Override
         public void onDirectorsChanged(Set<String> directors) {
-            runIfCurrent(_ -> events.accept(new SidecarEvent.MembersChanged(directors)));
+            runIfCurrent(joined -> onMembersChanged(joined, directors));
+        }
+
+        @Override
+        public void onOthersFound() {
+            runIfCurrent(HazelcastClusterJoiner.this::rejoinIfSeparatedForLong);
         }
 
         @Override
@@ -278,6 +326,7 @@ final class HazelcastClusterJoiner {
 
         @Override
         public void onUnexpectedShutdown() {
+            loop.post(() -> shutDown = true);
             runIfCurrent(joined -> {
                 current = null;
                 events.accept(new SidecarEvent.MembersChanged(Set.of()));

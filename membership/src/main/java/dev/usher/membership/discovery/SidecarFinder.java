@@ -80,6 +80,11 @@ public final class SidecarFinder {
     ///
     /// @param isAsked by a Director's name
     public Set<RunningSidecar> find(Predicate<String> isAsked) {
+        return findParts(isAsked).stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    /// The same, with one set for each Hazelcast cluster, of which a split cluster has several.
+    public Set<Set<RunningSidecar>> findParts(Predicate<String> isAsked) {
         var asked = peers.values().stream()
                 .filter(peer -> isAsked.test(peer.address.name()))
                 .toList();
@@ -99,16 +104,16 @@ public final class SidecarFinder {
         }
     }
 
-    private Set<RunningSidecar> collect(CompletionService<List<RunningSidecar>> answers, int count)
+    private Set<Set<RunningSidecar>> collect(CompletionService<List<RunningSidecar>> answers, int count)
             throws InterruptedException, ExecutionException {
-        var found = new HashSet<RunningSidecar>();
+        var found = new HashSet<Set<RunningSidecar>>();
         long deadline = ticker.nanos() + SEARCH_MAX.toNanos();
         for (int answered = 0; answered < count; answered++) {
             var answer = answers.poll(deadline - ticker.nanos(), TimeUnit.NANOSECONDS);
             if (answer == null) {
                 break;
             }
-            if (found.addAll(answer.get())) {
+            if (!answer.get().isEmpty() && found.add(Set.copyOf(answer.get()))) {
                 long now = ticker.nanos();
                 deadline = now + Math.min(deadline - now, LATER_ANSWERS_MAX.toNanos());
             }

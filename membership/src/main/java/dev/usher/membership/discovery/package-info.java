@@ -1,5 +1,5 @@
-/// Finds out which roster protocol the running sidecars of a cluster use. Sidecars ask before they join, and
-/// gateways before they open another Hazelcast client. May import `protocol`, `mesh` and `time`.
+/// Finds out which roster protocol the running sidecars of a cluster use, and which members they have. Sidecars and
+/// gateways ask to choose a protocol, and to notice that they stay apart. May import `protocol`, `mesh` and `time`.
 @NullMarked
 package dev.usher.membership.discovery;
 

@@ -13,6 +13,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
+import dev.usher.membership.discovery.RunningSidecar;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.MeshRejectionCounter;
 import dev.usher.membership.mesh.MeshTrafficType;
@@ -68,7 +69,7 @@ public final class HazelcastMember {
     /// Within this time all members have noticed that one left.
     private static final long DEPARTURE_NOTICED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final Duration PROTOCOL_CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
 
     private final String clusterName;
     private final Config config;
@@ -86,22 +87,31 @@ public final class HazelcastMember {
     private volatile SidecarFinder finder;
     private volatile RosterProtocol protocol;
 
-    private HazelcastMember(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address) {
+    private HazelcastMember(
+            SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address, boolean alone) {
         this.self = self;
         this.codec = new RosterEntryCodec(cluster.name());
         this.mesh = openMesh(cluster, self, address);
         this.clusterName = cluster.name();
+        HazelcastInstance started = null;
         try {
             this.finder = new SidecarFinder(clusterName, peers(cluster), mesh, Ticker.system());
             this.protocol = RosterProtocolSelector.forJoin(finder, self.name());
             this.config = HazelcastMemberConfig.build(
                     cluster, self, mesh == null ? address : mesh.hazelcastAddress(), protocol);
+            if (alone) {
+                memberAddresses().clear();
+            }
             this.hazelcast = Hazelcast.newHazelcastInstance(config);
+            started = hazelcast;
+            this.roster = hazelcast.getMap(RosterConstants.MAP_NAME);
         } catch (RuntimeException e) {
+            if (started != null) {
+                started.getLifecycleService().terminate();
+            }
             closeMesh();
             throw e;
         }
-        this.roster = hazelcast.getMap(RosterConstants.MAP_NAME);
         this.keyRotation = mesh != null && cluster.security() instanceof SidecarToSidecarEncryption.MutualTls(var own)
                 ? new MeshKeyRotation(own, mesh::updateKeys, Timers.on(timer))
                 : null;
@@ -110,35 +120,62 @@ public final class HazelcastMember {
     /// Joins the running members, or starts a cluster alone. Blocks for a few seconds.
     ///
     /// @param address of this machine, to listen on
+    /// @param alone whether it asks no other member, and leaves the rest to a merge
     public static HazelcastMember join(
             SidecarClusterSettings cluster,
             SidecarConfigDirectorEntry self,
             InetAddress address,
+            boolean alone,
             HazelcastMemberListener listener) {
-        var member = new HazelcastMember(cluster, self, address);
-        member.hazelcast.getLifecycleService().addLifecycleListener(event -> member.onLifecycleEvent(event, listener));
-        member.hazelcast.getCluster().addMembershipListener(member.membershipListener(listener));
-        listener.onDirectorsChanged(member.presentDirectors());
-        if (member.protocol == RosterProtocol.V2) {
-            member.logProtocol();
+        var member = new HazelcastMember(cluster, self, address, alone);
+        try {
+            member.start(cluster, listener);
+            return member;
+        } catch (RuntimeException e) {
+            // It would keep its ports and its name from all later members.
+            member.leave(Duration.ZERO);
+            throw e;
         }
-        Timers.on(member.timer).every(PROTOCOL_CHECK_INTERVAL, member::updateProtocol);
-        return member;
+    }
+
+    private void start(SidecarClusterSettings cluster, HazelcastMemberListener listener) {
+        updateMemberAddresses(cluster);
+        hazelcast.getLifecycleService().addLifecycleListener(event -> onLifecycleEvent(event, listener));
+        hazelcast.getCluster().addMembershipListener(membershipListener(listener));
+        listener.onDirectorsChanged(presentDirectors());
+        if (protocol == RosterProtocol.V2) {
+            logProtocol();
+        }
+        Timers.on(timer).every(SEARCH_INTERVAL, () -> search(listener));
+    }
+
+    /// Asks the sidecars that are no members.
+    private void search(HazelcastMemberListener listener) {
+        try {
+            var present = presentDirectors();
+            // The list is empty during a merge.
+            if (present.isEmpty()) {
+                return;
+            }
+            var found = finder.find(director -> !present.contains(director));
+            updateProtocol(found);
+            if (found.stream().anyMatch(other -> other.protocol() == protocol && !present.contains(other.director()))) {
+                listener.onOthersFound();
+            }
+        } catch (HazelcastInstanceNotActiveException e) {
+            LOG.log(Level.DEBUG, "no search for other sidecars: {0}", e.getMessage());
+        }
     }
 
     /// Changes the protocol without leaving. Hazelcast compares cluster names only when a member joins, clusters
     /// merge or a client connects, and each time reads its own from the object that it was started with.
-    private void updateProtocol() {
-        try {
-            var next = RosterProtocolSelector.forMember(
-                    finder, hazelcast.getCluster().getMembers(), protocol);
-            if (next != protocol && !leaving) {
-                protocol = next;
-                config.setClusterName(next.hazelcastClusterName(clusterName));
-                logProtocol();
-            }
-        } catch (HazelcastInstanceNotActiveException e) {
-            LOG.log(Level.DEBUG, "roster protocol not checked: {0}", e.getMessage());
+    private void updateProtocol(Set<RunningSidecar> found) {
+        var next = RosterProtocolSelector.forMember(
+                finder.directors(), hazelcast.getCluster().getMembers(), found, protocol);
+        if (next != protocol && !leaving) {
+            protocol = next;
+            config.setClusterName(next.hazelcastClusterName(clusterName));
+            logProtocol();
         }
     }
 
@@ -212,15 +249,14 @@ public final class HazelcastMember {
     /// Updates the addresses of the other members. Hazelcast reads this list each time it joins, or
     /// searches for members to merge with.
     private void updateMemberAddresses(SidecarClusterSettings cluster) {
-        var addresses = hazelcast
-                .getConfig()
-                .getAdvancedNetworkConfig()
-                .getJoin()
-                .getTcpIpConfig()
-                .getMembers();
+        var addresses = memberAddresses();
         var members = HazelcastMemberConfig.memberAddresses(cluster);
         members.stream().filter(each -> !addresses.contains(each)).forEach(addresses::add);
         addresses.retainAll(members);
+    }
+
+    private List<String> memberAddresses() {
+        return config.getAdvancedNetworkConfig().getJoin().getTcpIpConfig().getMembers();
     }
 
     /// Whether this member may leave and join again now: only one member does so at a time, and only while

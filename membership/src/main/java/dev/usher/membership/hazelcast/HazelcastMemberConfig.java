@@ -38,9 +38,10 @@ final class HazelcastMemberConfig {
             // that falls silent meanwhile is suspected but never removed, and joining members wait for it
             // (5.7.0, ClusterJoinManager.isMastershipClaimInProgress).
             Map.entry("hazelcast.async.join.strategy.enabled", "false"),
+            // A master that collects joins never forgets a newcomer that gave up meanwhile, and from then on
+            // searches for no cluster to merge with (5.7.0, ClusterJoinManager.isJoinInProgress).
+            Map.entry("hazelcast.wait.seconds.before.join", "0"),
             // A member starts without waiting for others; split clusters merge within seconds.
-            Map.entry("hazelcast.wait.seconds.before.join", "1"),
-            Map.entry("hazelcast.max.wait.seconds.before.join", "3"),
             Map.entry("hazelcast.max.join.seconds", "20"),
             Map.entry("hazelcast.max.join.merge.target.seconds", "10"),
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),

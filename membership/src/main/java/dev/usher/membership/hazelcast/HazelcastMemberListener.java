@@ -12,6 +12,9 @@ public interface HazelcastMemberListener {
     /// roster entry is lost.
     void onMerged();
 
+    /// A search has found sidecars that use this one's protocol and are no members of its cluster.
+    void onOthersFound();
+
     /// Hazelcast shut down without [HazelcastMember#leave].
     void onUnexpectedShutdown();
 }

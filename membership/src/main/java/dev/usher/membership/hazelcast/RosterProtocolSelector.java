@@ -25,19 +25,21 @@ final class RosterProtocolSelector {
         return choose(others, finder.directors().size());
     }
 
-    /// The protocol that a running member should use. Blocks while it asks the sidecars that are no members.
-    static RosterProtocol forMember(SidecarFinder finder, Set<Member> members, RosterProtocol current) {
+    /// The protocol that a running member should use.
+    ///
+    /// @param found what the sidecars that are no members have answered
+    static RosterProtocol forMember(
+            Set<String> configured, Set<Member> members, Set<RunningSidecar> found, RosterProtocol current) {
         var running = members.stream()
                 .map(member -> RunningSidecar.of(member.getAttributes(), current))
-                .filter(sidecar -> finder.directors().contains(sidecar.director()))
+                .filter(sidecar -> configured.contains(sidecar.director()))
                 .collect(Collectors.toCollection(HashSet::new));
         // The list is empty during a merge.
         if (running.isEmpty() || running.stream().anyMatch(RunningSidecar::protocolFixed)) {
             return current;
         }
-        var present = directors(running);
-        running.addAll(finder.find(director -> !present.contains(director)));
-        return choose(running, finder.directors().size());
+        running.addAll(found);
+        return choose(running, configured.size());
     }
 
     static RosterProtocol choose(Set<RunningSidecar> running, int configured) {

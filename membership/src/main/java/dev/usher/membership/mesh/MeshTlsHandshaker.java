@@ -12,6 +12,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -25,14 +26,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A peer is checked twice: its certificate within the handshake, its identity and protocol afterwards. The
 /// second check also covers resumed TLS sessions, in which the JDK does not check the certificate.
-/// *Thread-safe: one volatile set of keys.*
+/// *Thread-safe: one volatile set of keys, one atomic limit.*
 final class MeshTlsHandshaker {
 
-    static final Duration HANDSHAKE_MAX = Duration.ofSeconds(2);
+    private static final long FIRST_LIMIT_MILLIS = 2_000;
+    private static final long LAST_LIMIT_MILLIS = 16_000;
 
     private static final int TLS_HANDSHAKE = 22;
 
     private final Timers timers;
+    private final AtomicLong limitMillis = new AtomicLong(FIRST_LIMIT_MILLIS);
     private volatile Credentials credentials;
 
     /// The TLS context with this node's certificate, and the trust in peers.
@@ -99,12 +102,15 @@ final class MeshTlsHandshaker {
                 protocol);
     }
 
-    /// Closes the socket when [#HANDSHAKE_MAX] is over.
+    /// Closes the socket when the time limit is over, and then doubles the limit: a slow machine would otherwise
+    /// spend its time on handshakes of which none ends.
     private AuthenticatedSocket handshake(Socket plain, TlsLayer layer, MeshTrafficType... protocols)
             throws IOException {
         var current = credentials;
         var timedOut = new AtomicBoolean();
-        var timer = timers.after(HANDSHAKE_MAX, () -> {
+        long limit = limitMillis.get();
+        var timer = timers.after(Duration.ofMillis(limit), () -> {
+            limitMillis.compareAndSet(limit, Math.min(2 * limit, LAST_LIMIT_MILLIS));
             timedOut.set(true);
             MeshTunnel.close(plain);
         });
@@ -123,7 +129,7 @@ final class MeshTlsHandshaker {
             var leaf = (X509Certificate) socket.getSession().getPeerCertificates()[0];
             return new AuthenticatedSocket(plain, socket, agreed, current.trust.verify(leaf));
         } catch (IOException e) {
-            throw toRejection(e, timedOut.get());
+            throw toRejection(e, timedOut.get(), limit);
         } finally {
             timer.cancel();
         }
@@ -131,15 +137,14 @@ final class MeshTlsHandshaker {
 
     /// Finds the rejection reason: the first cause found counts. A peer that only disconnected, as a dying
     /// process does, is not counted as rejected.
-    private static IOException toRejection(IOException failure, boolean timedOut) {
+    private static IOException toRejection(IOException failure, boolean timedOut, long limitMillis) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof MeshRejectedException rejection) {
                 return rejection;
             }
         }
         if (timedOut) {
-            return new MeshRejectedException(
-                    MeshRejectionReason.TIMEOUT, "no handshake within " + HANDSHAKE_MAX.toMillis() + "ms");
+            return new MeshRejectedException(MeshRejectionReason.TIMEOUT, "no handshake within " + limitMillis + "ms");
         }
         if (failure instanceof SocketException || failure.getCause() instanceof EOFException) {
             return failure;

@@ -8,6 +8,7 @@ import com.hazelcast.config.JavaSerializationFilterConfig;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.protocol.RosterProtocol;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Builds the configuration of a cluster's Hazelcast client: it starts without waiting for a connection,
@@ -41,13 +42,17 @@ final class HazelcastClientConfig {
         return "roster-client-" + cluster + "-";
     }
 
-    static ClientConfig of(RosterWatchTarget target, RosterProtocol protocol) {
+    /// @param preferred the Directors whose sidecars it tries first; without any, the order is random
+    static ClientConfig of(RosterWatchTarget target, RosterProtocol protocol, Set<String> preferred) {
         var config = new ClientConfig();
         config.setInstanceName(threadNamePrefix(target.cluster()) + CREATED.incrementAndGet());
         config.setClusterName(protocol.hazelcastClusterName(target.cluster().value()));
         PROPERTIES.forEach(config::setProperty);
+        config.setProperty("hazelcast.client.shuffle.member.list", Boolean.toString(preferred.isEmpty()));
         config.getMetricsConfig().setEnabled(false);
-        config.getNetworkConfig().setAddresses(target.addresses()).setConnectionTimeout(CONNECT_MILLIS);
+        config.getNetworkConfig()
+                .setAddresses(target.withFirst(preferred).addresses())
+                .setConnectionTimeout(CONNECT_MILLIS);
         config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
         config.getNetworkConfig().getClusterRoutingConfig().setRoutingMode(RoutingMode.ALL_MEMBERS);
         config.getConnectionStrategyConfig().setAsyncStart(true).setReconnectMode(ReconnectMode.ASYNC);

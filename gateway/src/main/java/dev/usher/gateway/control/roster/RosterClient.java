@@ -20,6 +20,7 @@ import dev.usher.membership.protocol.RosterProtocol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -44,12 +45,14 @@ final class RosterClient implements AutoCloseable {
 
     private boolean entryListenerAdded;
 
+    /// @param preferred the Directors whose sidecars it tries first
     /// @param onEvent called on Hazelcast's threads when the connection, the members or an entry have changed
-    RosterClient(RosterWatchTarget target, RosterProtocol protocol, Runnable onEvent) throws InterruptedException {
+    RosterClient(RosterWatchTarget target, RosterProtocol protocol, Set<String> preferred, Runnable onEvent)
+            throws InterruptedException {
         this.addresses = target.addresses();
         this.onEvent = onEvent;
         // The client connects while it is created, so a listener that is added later could miss the event.
-        this.client = create(HazelcastClientConfig.of(target, protocol)
+        this.client = create(HazelcastClientConfig.of(target, protocol, preferred)
                 .addListenerConfig(new ListenerConfig((LifecycleListener) this::onLifecycleEvent)));
         client.getCluster().addMembershipListener(new MembershipListener() {
             @Override

@@ -3,36 +3,49 @@ package dev.usher.gateway.control.roster;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.discovery.RunningSidecar;
+import dev.usher.membership.discovery.SeparationCounter;
 import dev.usher.membership.discovery.SidecarFinder;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.protocol.RosterProtocol;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a Hazelcast client for each roster protocol that sidecars of one cluster use, and joins what they see.
 ///
 /// That is one client, except while the sidecars change their protocol or are of releases that have none in
-/// common. *Confined to the watcher's thread; a search runs on another, and sets two thread-safe fields.*
+/// common. A client stays with the members that it has, so it is replaced when searches keep finding more of them.
+/// *Confined to the watcher's thread; a search runs on another, and sets three thread-safe fields.*
 final class RosterClients implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HazelcastRosterWatcher.class.getName());
     private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(5);
+
+    /// At least 10 s, in which most splits end by a merge.
+    private static final int SEARCHES_BEFORE_REPLACEMENT = 3;
 
     private final @Nullable SidecarMeshNode mesh;
     private final Ticker ticker;
     private final Runnable onEvent;
     private final Map<RosterProtocol, RosterClient> clients = new EnumMap<>(RosterProtocol.class);
     private final AtomicBoolean searching = new AtomicBoolean();
+    private final SeparationCounter separation = new SeparationCounter(SEARCHES_BEFORE_REPLACEMENT);
+
+    /// The largest Hazelcast cluster that a search has found, until [#reconcile] has seen it.
+    private final AtomicReference<Set<RunningSidecar>> largestPart = new AtomicReference<>(Set.of());
 
     /// By the last search that found any sidecar.
     private volatile Set<RosterProtocol> protocolsInUse = Set.of(RosterProtocol.V3);
@@ -58,6 +71,7 @@ final class RosterClients implements AutoCloseable {
             finder = new SidecarFinder(next.cluster().value(), next.sidecars(), mesh, ticker);
         }
         target = next;
+        replaceClientOfSmallerPart();
         var inUse = protocolsInUse;
         for (var protocol : RosterProtocol.values()) {
             var client = clients.get(protocol);
@@ -67,11 +81,33 @@ final class RosterClients implements AutoCloseable {
                 logChange(protocol, "no longer read");
             }
             if (inUse.contains(protocol) && !clients.containsKey(protocol)) {
-                clients.put(protocol, new RosterClient(target, protocol, onEvent));
+                clients.put(protocol, new RosterClient(target, protocol, Set.of(), onEvent));
                 logChange(protocol, "read");
             }
         }
         searchIfDue();
+    }
+
+    private void replaceClientOfSmallerPart() throws InterruptedException {
+        var part = largestPart.getAndSet(Set.of());
+        if (part.isEmpty()) {
+            return;
+        }
+        var protocol = part.iterator().next().protocol();
+        var client = clients.get(protocol);
+        if (client == null || part.size() <= client.presentMembers(target).size()) {
+            separation.reset();
+        } else if (separation.count()) {
+            var directors = part.stream().map(RunningSidecar::director).collect(Collectors.toCollection(TreeSet::new));
+            LOG.log(
+                    Level.INFO,
+                    "roster of {0}: connecting to the larger part of the cluster: {1}",
+                    target.cluster(),
+                    directors);
+            clients.remove(protocol);
+            client.close();
+            clients.put(protocol, new RosterClient(target, protocol, directors, onEvent));
+        }
     }
 
     /// Whether another client sees all that this one sees.
@@ -109,16 +145,22 @@ final class RosterClients implements AutoCloseable {
                             .ifPresent(asked::add));
         }
         var currentFinder = finder;
-        if (!asked.isEmpty() && searching.compareAndSet(false, true)) {
+        if (asked.isEmpty()) {
+            separation.reset();
+        } else if (searching.compareAndSet(false, true)) {
             Thread.ofVirtual().name("roster-search").start(() -> search(currentFinder, asked));
         }
     }
 
     private void search(SidecarFinder currentFinder, Set<String> asked) {
         try {
-            var found = currentFinder.find(asked::contains);
-            if (!found.isEmpty()) {
-                protocolsInUse = found.stream().map(RunningSidecar::protocol).collect(Collectors.toUnmodifiableSet());
+            var parts = currentFinder.findParts(asked::contains);
+            if (!parts.isEmpty()) {
+                largestPart.set(Collections.max(parts, Comparator.comparingInt(Set::size)));
+                protocolsInUse = parts.stream()
+                        .flatMap(Set::stream)
+                        .map(RunningSidecar::protocol)
+                        .collect(Collectors.toUnmodifiableSet());
                 onEvent.run();
             }
         } finally {

@@ -8,6 +8,7 @@ import dev.usher.membership.mesh.MeshTrafficType;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,6 +45,12 @@ public record RosterWatchTarget(
 
     List<SidecarMeshAddress> meshPeers() {
         return Stream.concat(sidecars.stream(), newcomers.stream()).toList();
+    }
+
+    /// The same, with the sidecars of these Directors before the others.
+    RosterWatchTarget withFirst(Set<String> directors) {
+        var order = Comparator.comparing((SidecarMeshAddress sidecar) -> !directors.contains(sidecar.name()));
+        return new RosterWatchTarget(cluster, sidecars.stream().sorted(order).toList(), newcomers, security);
     }
 
     Set<DirectorName> directors() {

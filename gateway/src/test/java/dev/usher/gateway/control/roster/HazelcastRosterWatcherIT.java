@@ -26,6 +26,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -198,7 +199,7 @@ class HazelcastRosterWatcherIT {
         await("entry of the first", roster -> hasState(roster, FIRST, State.HEALTHY));
         DeserialisationDetector.READ.set(0);
 
-        var config = HazelcastClientConfig.of(sidecars.target(), RosterProtocol.V3);
+        var config = HazelcastClientConfig.of(sidecars.target(), RosterProtocol.V3, Set.of());
         config.getConnectionStrategyConfig().setAsyncStart(false);
         var attacker = HazelcastClient.newHazelcastClient(config);
         try {

@@ -64,9 +64,23 @@ final class ThreeHazelcastMembers implements AutoCloseable {
             var allPresent = new CompletableFuture<Void>();
             joined.add(allPresent);
             var self = cluster.directors().get(number - 1);
-            members.put(number, HazelcastMember.join(cluster, self, LOOPBACK, new PresenceListener(allPresent)));
+            members.put(number, HazelcastMember.join(cluster, self, LOOPBACK, false, new PresenceListener(allPresent)));
         }
         joined.forEach(allPresent -> allPresent.orTimeout(90, TimeUnit.SECONDS).join());
+    }
+
+    /// Starts members that know only each other.
+    void joinApart(List<Integer> numbers) {
+        var directors = numbers.stream()
+                .map(number -> cluster.directors().get(number - 1))
+                .toList();
+        var part = new SidecarClusterSettings(cluster.name(), 1, cluster.security(), directors);
+        for (int number : numbers) {
+            var self = cluster.directors().get(number - 1);
+            members.put(
+                    number,
+                    HazelcastMember.join(part, self, LOOPBACK, false, new PresenceListener(new CompletableFuture<>())));
+        }
     }
 
     void publish(int number, DirectorState state) {
@@ -115,6 +129,9 @@ final class ThreeHazelcastMembers implements AutoCloseable {
 
         @Override
         public void onMerged() {}
+
+        @Override
+        public void onOthersFound() {}
 
         @Override
         public void onUnexpectedShutdown() {}
