@@ -122,7 +122,9 @@ final class LookAlikeCharacters extends Reader {
     /// For a text without mistakes: the characters that may have become part of a value against the writer's will.
     List<ConfigMistake> warnings() {
         return found.stream()
-                .filter(each -> isBlank(each.character) || OPENING_QUOTES.indexOf(each.character) >= 0)
+                .filter(each -> isBlank(each.character)
+                        || OPENING_QUOTES.indexOf(each.character) >= 0
+                        || (each.character >= '\uFF00' && Character.isLetterOrDigit(each.character)))
                 .map(this::describe)
                 .toList();
     }

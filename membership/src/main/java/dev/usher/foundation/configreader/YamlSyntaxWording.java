@@ -37,6 +37,9 @@ final class YamlSyntaxWording {
         if (line.matches(".*\\[[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(]:?)?")) {
             return "quotes around an IPv6 address, as in \"[::1]:8080\"";
         }
+        if (line.equals("`")) {
+            return "only the YAML, without the lines of ``` around it";
+        }
         if (line.matches(".*[@%`]")) {
             return "quotes around a value that begins with @, % or `";
         }

@@ -132,10 +132,18 @@ public record SidecarSettings(
             }
             return name;
         }
+        boolean isName = cluster.directorsAndJoining().stream()
+                .anyMatch(each -> each.name().equals(name));
         var candidates = cluster.directorsAndJoining().stream()
                 .filter(each -> name == null
                         ? isLocalAddress.test(each.address())
-                        : each.name().equals(name))
+                        : each.name().equals(name)
+                                || (!isName
+                                        && List.of(
+                                                        cluster.name() + "/" + each.name(),
+                                                        each.address(),
+                                                        HostAndPort.format(each.address(), each.port()))
+                                                .contains(name)))
                 .toList();
         if (candidates.size() != 1) {
             throw new ConfigException(file.toString(), "director", ambiguousDirector(cluster, name, candidates));

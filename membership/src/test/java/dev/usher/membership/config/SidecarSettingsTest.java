@@ -249,6 +249,7 @@ class SidecarSettingsTest {
         var named = parse(MINIMAL + "director: director-2\n").value();
         var unnamed = parse(MINIMAL.replaceFirst("127.0.0.1", "127.0.0.9")).value();
 
+        assertThat(unnamed.resolveOwnDirector(FILE, "127.0.0.9", _ -> true)).isEqualTo("director-1");
         assertThat(named.resolveOwnDirector(FILE, "director-3", _ -> true)).isEqualTo("director-3");
         assertThat(named.resolveOwnDirector(FILE, null, _ -> true)).isEqualTo("director-2");
         assertThat(unnamed.resolveOwnDirector(FILE, null, "127.0.0.9"::equals)).isEqualTo("director-1");

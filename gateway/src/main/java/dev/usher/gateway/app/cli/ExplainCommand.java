@@ -108,11 +108,13 @@ final class ExplainCommand extends ApiCommand {
 
     /// The gateway finds nothing for a name that does not exist, or differs in case.
     private void correctFilters() throws IOException {
-        if (!listener.isEmpty()) {
-            listener = KnownNames.among("--listener", listener, knownNames().of(ResourceKind.LISTENER));
-        }
-        if (!token.isEmpty() && !token.matches("[0-9a-f]{32}")) {
-            token = KnownNames.among("--token", token, knownNames().of(ResourceKind.TOKEN));
+        listener = KnownNames.correct(
+                listener,
+                typed -> KnownNames.among("--listener", typed, knownNames().of(ResourceKind.LISTENER)));
+        if (!token.matches("[0-9a-f]{32}")) {
+            token = KnownNames.correct(
+                    token,
+                    typed -> KnownNames.among("--token", typed, knownNames().of(ResourceKind.TOKEN)));
         }
     }
 

@@ -107,6 +107,22 @@ record KnownNames(AdminApiClient client) {
                         : new ResourceReader(client, "").all(kind));
     }
 
+    interface Lookup {
+        String find(String typed) throws IOException;
+    }
+
+    /// The exact value of a filter, which stays as it is for a user who may not read the values that exist.
+    static String correct(String typed, Lookup lookup) throws IOException {
+        try {
+            return typed.isEmpty() ? typed : lookup.find(TypedText.strip(typed));
+        } catch (AdminApiException refusal) {
+            if (refusal.status() != 403) {
+                throw refusal;
+            }
+            return typed;
+        }
+    }
+
     /// The one of `known` that `typed` is, whatever its case.
     static String among(String flag, String typed, Collection<String> known) throws UnknownNameException {
         return Stream.concat(

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.app.client.AdminApiException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -72,31 +71,17 @@ final class ListFilterOptions {
     /// @throws KnownNames.UnknownNameException if there is no such thing
     void correct(ResourceKind kind, KnownNames known) throws IOException {
         if (kind != ResourceKind.TOKEN) {
-            cluster = correct(cluster, typed -> KnownNames.among("--cluster", typed, known.of(ResourceKind.CLUSTER)));
+            cluster = KnownNames.correct(
+                    cluster, typed -> KnownNames.among("--cluster", typed, known.of(ResourceKind.CLUSTER)));
         }
-        director = correct(
+        director = KnownNames.correct(
                 director,
                 typed -> KnownNames.among("--director", known.director(typed), known.of(ResourceKind.DIRECTOR)));
-        listener = correct(listener, typed -> KnownNames.among("--listener", typed, known.of(ResourceKind.LISTENER)));
-        user = correct(user, typed -> ActivityFilterValues.find(known.client(), "user", typed));
-        object = correct(object, typed -> ActivityFilterValues.find(known.client(), "object", typed));
-        action = correct(action, typed -> ActivityFilterValues.find(known.client(), "action", typed));
-    }
-
-    private interface Lookup {
-        String find(String typed) throws IOException;
-    }
-
-    /// The filter stays as it is for a user who may not read the values that exist.
-    private static String correct(String typed, Lookup lookup) throws IOException {
-        try {
-            return typed.isEmpty() ? typed : lookup.find(TypedText.strip(typed));
-        } catch (AdminApiException refusal) {
-            if (refusal.status() != 403) {
-                throw refusal;
-            }
-            return typed;
-        }
+        listener = KnownNames.correct(
+                listener, typed -> KnownNames.among("--listener", typed, known.of(ResourceKind.LISTENER)));
+        user = KnownNames.correct(user, typed -> ActivityFilterValues.find(known.client(), "user", typed));
+        object = KnownNames.correct(object, typed -> ActivityFilterValues.find(known.client(), "object", typed));
+        action = KnownNames.correct(action, typed -> ActivityFilterValues.find(known.client(), "action", typed));
     }
 
     /// Empty, or a query with its question mark.

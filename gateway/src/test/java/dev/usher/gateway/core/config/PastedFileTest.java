@@ -35,6 +35,7 @@ class PastedFileTest {
             delimiter = '|',
             value = {
                 "version: 1 | version:\u00A01 | 1 | U+00A0 no-break space",
+                "version: 1 | ```yaml | 1 | without the lines of ```",
                 "version: 1 | version：1 | 1 | U+FF1A",
                 "listeners: | listeners: \u202F | 2 | U+202F",
                 "- name: in | – name: in | 3 | U+2013",
@@ -72,5 +73,8 @@ class PastedFileTest {
                 .singleElement()
                 .asString()
                 .contains(":9:21: U+201C");
+        assertThat(GatewayConfiguration.load(Files.writeString(file, FILE + "gateway: {data_dir: ｄata}"))
+                        .warnings())
+                .hasSize(1);
     }
 }
