@@ -31,6 +31,7 @@ never with:
   director_without_http2: WebSocket, TCP, UDP
   header_timeout: gRPC, WebSocket, UDP
   header_too_large: WebSocket, UDP
+  loop_detected: WebSocket, TCP, UDP
   no_healthy_director: WebSocket
   no_route: UDP
   plain_http_on_tls: gRPC, WebSocket, TCP, UDP
@@ -63,6 +64,7 @@ meanings:
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
   internal_error: The gateway met a bug of its own while it handled the exchange. The HTTP status is 503 and not 500, so that telemetry exporters send their data again.
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
+  loop_detected: The request has come back, through other gateways or proxies, to the listener and route that have relayed it. The HTTP status is 503 and not 508, so that senders keep their data.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.
   no_route: No route of the listener matches the host, path and headers of the request. On a TCP listener, no route matches the TLS server name.
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
@@ -101,6 +103,7 @@ remedies:
   idle_timeout: Nothing, if the client connects again when it has data. Otherwise raise `timeouts.idle`, or let the client send keep-alive messages.
   internal_error: Find the stack trace in the gateway's process log, and report it as a bug.
   listener_changed: Nothing, if the client connects again. If the listener was removed, point the client at another one.
+  loop_detected: Follow the request id through the access logs of the gateways, and correct the target, fallback or copy that leads back. Two gateways that are each other's fallback refuse this way while both clusters are down.
   no_healthy_director: Run `usher get directors` to see why each one is out. Start the Directors, end their drains, or correct the cluster's `health` settings if the checks ask the wrong port or path.
   no_route: Compare the request with the listener's `routes`, for example with `usher explain --source IP --listener NAME --host HOST --path PATH`. Correct the client's address, or add a route.
   not_ready: Send traffic only to gateways whose `/readyz` answers 200. If the state lasts, `/readyz?verbose` and `usher get gateway` show what is missing.

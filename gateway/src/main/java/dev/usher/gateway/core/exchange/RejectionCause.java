@@ -76,7 +76,9 @@ public enum RejectionCause {
     /// The certificate that a connection began with is no longer accepted; a new handshake may present a better one.
     CLIENT_CERTIFICATE_INVALID,
     /// The connection's listener was removed from the configuration, or replaced.
-    LISTENER_CHANGED;
+    LISTENER_CHANGED,
+    /// The request has passed the same route of this listener before.
+    LOOP_DETECTED;
 
     private final String code = name().toLowerCase(Locale.ROOT);
 

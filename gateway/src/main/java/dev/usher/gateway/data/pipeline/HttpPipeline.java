@@ -177,6 +177,11 @@ public final class HttpPipeline {
         }
 
         @Override
+        public boolean hasFallback(HttpExchange exchange) {
+            return exchange.authenticated().routed().target().fallback() != null;
+        }
+
+        @Override
         public void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {
             state.fallbacks.record(exchange.authenticated(), exchange.summary(), outcome, reason);
         }

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
+import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ final class ListenerHttpConnection implements AcceptedConnection {
         this.connection = connection;
         this.listener = connection.listener();
         this.condition = condition;
+    }
+
+    @Override
+    public LoopMarks loopMarks() {
+        return listener.loopMarks;
     }
 
     @Override

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,34 @@ class CopyIT {
                     .contains("POST /in?db=1&z=2 ", "X-Kept: yes", "X-Trial-value", "body=hi")
                     .doesNotContain(TOKEN, "hidden", "X-Main");
             assertThat(gateway.logEntries()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aCopyThatFindsNoDirectorDoesNotGoToTheFallback() throws IOException {
+        var options = TestGatewayOptions.with().listener("""
+                target: {cluster: eu-west, service: http, fallback: {cluster: standby, service: http},
+                  copy_to: {cluster: trial, service: http}}""");
+        try (var a = StubDirector.answering("a");
+                var standby = StubDirector.answering("b");
+                var gateway = RoutingIT.start(options, a.port(), standby.port(), Map.of());
+                var client = RawClient.connect(gateway.port())) {
+            var closed = SampleClusters.director("c", ConnectionFaults.closedPort());
+            gateway.publish(before -> {
+                var first = Objects.requireNonNull(before.cluster(SampleClusters.EU_WEST));
+                var c = new Director(TRIAL, closed.settings(), Director.Eligibility.ELIGIBLE, 0, false);
+                var clusters = new HashMap<>(before.clusters());
+                clusters.put(
+                        TRIAL,
+                        new Cluster(TRIAL, true, List.of(c), null, false, first.tokens(), first.policies(), Map.of()));
+                return new ConfigurationSnapshot(0, before.listeners(), clusters);
+            });
+            gateway.setHealth("c", DirectorHealth.UP);
+
+            post(client, 1);
+
+            ConnectionFaults.await("the copy ends", () -> count(gateway, "copied") + count(gateway, "dropped") == 1);
+            assertThat(standby.received()).isEmpty();
         }
     }
 

@@ -36,6 +36,7 @@ class HeaderForwardingIT {
                     .isEqualTo("POST /a?b HTTP/1.1\r\nhost: A.example:80\r\nX-One:  1 \t\r\nx-two:2\r\nX-Empty:\r\n"
                             + "X-Forwarded-For: 127.0.0.1\r\nX-Forwarded-Proto: http\r\nX-Forwarded-Port: 0\r\n"
                             + "X-Forwarded-Host: A.example:80\r\nVia: 1.1 usher\r\n"
+                            + "CDN-Loop: " + director.received().getFirst().field("CDN-Loop") + "\r\n"
                             + "Content-Length: 3\r\nX-Request-Id: mine\r\n\r\nabc");
         }
     }
@@ -55,6 +56,7 @@ class HeaderForwardingIT {
                         "X-Forwarded-Port: 0",
                         "X-Forwarded-Host: a.example",
                         "Via: 1.1 usher",
+                        "CDN-Loop: " + received.field("CDN-Loop"),
                         "X-Request-Id: " + received.field("X-Request-Id"));
     }
 

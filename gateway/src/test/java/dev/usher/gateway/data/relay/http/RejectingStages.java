@@ -16,6 +16,7 @@ import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
+import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.testkit.SampleExchanges;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
 
     public RequestStages all() {
         return new RequestStages(this, this, this, this);
+    }
+
+    @Override
+    public LoopMarks loopMarks() {
+        return new LoopMarks(0);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import org.jspecify.annotations.Nullable;
 
 /// What a listener knows and limits of one client connection.
@@ -11,6 +12,9 @@ public interface AcceptedConnection {
 
     /// The header line that tells Directors of the client's certificate; empty if it has none.
     byte[] clientCertificateLine();
+
+    /// Those of the connection's listener.
+    LoopMarks loopMarks();
 
     /// Whether the connection began with settings or a certificate that no longer hold, so that the client should
     /// open another.

@@ -83,7 +83,7 @@ public final class HttpExchange extends RelayedExchange {
             return;
         }
         bodyBytesHere = bodyBytes;
-        switch (judge(false)) {
+        switch (unlessLooping(judge(false))) {
             case StageResult.Rejected<AuthenticatedExchange>(var cause, var routed) -> {
                 summary.rejectedRoute = routed;
                 reject(cause);
@@ -92,7 +92,7 @@ public final class HttpExchange extends RelayedExchange {
                 state = State.CONNECTING;
                 summary.authenticated = result;
                 summary.authorisedNanos = now();
-                if (result.routed().target().fallback() != null) {
+                if (stages().dispatcher().hasFallback(this)) {
                     outcome = new OutcomeReporter(
                             summary, (found, reason) -> stages().dispatcher().onOutcome(this, found, reason));
                 }
@@ -107,6 +107,17 @@ public final class HttpExchange extends RelayedExchange {
                 stages().dispatcher().connectUpstream(this);
             }
         }
+    }
+
+    /// A loop comes before other causes: on its way the request has lost its token and its source address.
+    private StageResult<AuthenticatedExchange> unlessLooping(StageResult<AuthenticatedExchange> result) {
+        var routed = switch (result) {
+            case StageResult.Rejected<AuthenticatedExchange>(var _, var known) -> known;
+            case StageResult.Passed<AuthenticatedExchange>(var passed) -> passed.routed();
+        };
+        return routed != null && stages().connection().loopMarks().isMarked(request.head(), routed.route())
+                ? new StageResult.Rejected<>(RejectionCause.LOOP_DETECTED, routed)
+                : result;
     }
 
     /// The stream to the Director, if nothing else keeps or observes the rest of the body.
@@ -141,6 +152,8 @@ public final class HttpExchange extends RelayedExchange {
         summary.director = taken.director();
         summary.connectedNanos = now();
         request.head().identity = context.identities().of(authenticated(), request.head());
+        request.head().loopMark =
+                stages().connection().loopMarks().line(authenticated().routed().route());
         stream.startRequest(this, request.head(), request.heldBytes() == 0 ? bodyBytesHere : request.heldBytes());
         request.sendTo(stream, stream.reportsUnprocessed());
         client.onDirectorConnected(stream.isWritable());
@@ -148,11 +161,13 @@ public final class HttpExchange extends RelayedExchange {
 
     /// Leads a request that waits for a connection to the fallback of its route, if one can take it.
     public boolean tryFallBack() {
-        var moved = routeChanged ? null : stages().authoriser().authoriseAtFallback(authenticated());
+        // A copy has the route of its original, but no outcome and no fallback.
+        if (outcome == null || routeChanged) {
+            return false;
+        }
+        var moved = stages().authoriser().authoriseAtFallback(authenticated());
         if (moved != null) {
-            if (outcome != null) {
-                outcome.onClusterFailed();
-            }
+            outcome.onClusterFailed();
             summary.authenticated = moved;
             triedDirectors.clearIndexes();
         }

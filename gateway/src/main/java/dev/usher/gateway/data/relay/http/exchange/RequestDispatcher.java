@@ -18,6 +18,11 @@ public interface RequestDispatcher {
     /// answered 502 to 504.
     void onDirectorFailure(InFlightSlot slot, String reason);
 
+    /// Whether the route of an authorised request has a fallback.
+    default boolean hasFallback(HttpExchange exchange) {
+        return false;
+    }
+
     /// Called when a request whose route has a fallback has shown whether its service works.
     ///
     /// @param reason why it failed, if it did

@@ -11,6 +11,7 @@ public final class CachedHpackBlock {
     private final boolean[] withheld;
 
     private IdentityFields identity = IdentityFields.NONE;
+    private byte @Nullable [] loopMark;
     private int options;
     private byte @Nullable [] block;
     private int fieldCount;
@@ -24,6 +25,7 @@ public final class CachedHpackBlock {
         int fields = withheld.length;
         return options == newOptions
                         && identity == head.identity
+                        && Arrays.equals(loopMark, head.loopMark)
                         && Arrays.equals(withheld, 0, fields, head.withheld, 0, fields)
                 ? block
                 : null;
@@ -37,6 +39,7 @@ public final class CachedHpackBlock {
         System.arraycopy(head.withheld, 0, withheld, 0, withheld.length);
         options = newOptions;
         identity = head.identity;
+        loopMark = head.loopMark;
         block = written;
         fieldCount = writtenFields;
     }

@@ -68,6 +68,9 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     RejectionCause.UNKNOWN_CLUSTER,
                     503,
                     "The route for this request leads to a cluster that does not exist."),
+            // Not 508, after which senders discard their data. With Retry-After, no gateway on the way ejects or
+            // retries.
+            problem(RejectionCause.LOOP_DETECTED, 503, "The request has come back to a gateway that has relayed it."),
             problem(RejectionCause.ROUTE_CHANGED, 503, "The route for this request was changed."),
             problem(RejectionCause.LISTENER_CHANGED, 503, "The listener was changed or removed; connect again."),
             // Not 401: the client may have a new certificate by now.

@@ -82,6 +82,9 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     /// What the current Director gets about the sender of a request.
     public IdentityFields identity = IdentityFields.NONE;
 
+    /// The line from [LoopMarks] that a request gets; null until it has a Director.
+    public byte @Nullable [] loopMark;
+
     /// The WebSocket subprotocols that remain when the access token is taken from their list; both 0 when
     /// none was taken.
     int otherSubprotocolsStart;
@@ -170,6 +173,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         encoded = other.encoded;
         traceparent = other.traceparent;
         identity = other.identity;
+        loopMark = other.loopMark;
         styleOfUnparsed = other.styleOfUnparsed;
     }
 
@@ -220,6 +224,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         encoded = null;
         traceparent = null;
         identity = IdentityFields.NONE;
+        loopMark = null;
     }
 
     /// Resets to a request that could not be parsed: no method, and the last one on its connection.

@@ -76,6 +76,9 @@ public final class HttpHeadWriter {
             HttpHead head, ForwardingHeaders forwarding, boolean fromTrustedProxy, ByteBuf out) {
         writeForwardingFields(head, forwarding, fromTrustedProxy, out);
         out.writeBytes(head.isHttp2 ? VIA_HTTP2 : head.isHttp10 ? VIA_HTTP10 : VIA_HTTP11);
+        if (head.loopMark != null) {
+            out.writeBytes(head.loopMark);
+        }
         out.writeBytes(forwarding.certificateLine().get());
         head.identity.writeTo(out);
         if (head.otherSubprotocolsEnd > head.otherSubprotocolsStart) {
@@ -110,7 +113,7 @@ public final class HttpHeadWriter {
     /// @param trusted whether the sender is a Director or a trusted proxy
     public static boolean isForwarded(HttpHead head, int i, boolean trusted) {
         boolean forwardable = switch (head.field[i]) {
-            case OTHER, HOST, AUTHORIZATION, X_API_KEY, DD_API_KEY, SEC_WEBSOCKET_PROTOCOL -> true;
+            case OTHER, HOST, AUTHORIZATION, X_API_KEY, DD_API_KEY, SEC_WEBSOCKET_PROTOCOL, CDN_LOOP -> true;
             case X_FORWARDED_PROTO, X_FORWARDED_HOST, X_FORWARDED_PORT -> trusted;
             // These are written anew in requests.
             case EXPECT, FORWARDED, X_FORWARDED_FOR, X_REQUEST_ID -> !head.isRequest;

@@ -28,6 +28,7 @@ public enum KnownHeader {
     X_FORWARDED_HOST("x-forwarded-host"),
     X_FORWARDED_PORT("x-forwarded-port"),
     X_REQUEST_ID("x-request-id"),
+    CDN_LOOP("cdn-loop"),
     /// Every name that starts with `X-Usher-`: set by the gateway, never accepted from outside.
     X_USHER("x-usher-");
 
