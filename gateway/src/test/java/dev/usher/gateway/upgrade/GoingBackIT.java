@@ -1,0 +1,101 @@
+package dev.usher.gateway.upgrade;
+
+import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.testkit.JavaProcess;
+import dev.usher.gateway.testkit.Release;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.UdpPeer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md`.
+@Tag("full")
+class GoingBackIT {
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void theLastReleaseReplaysWhatThisVersionHasSpooled() throws Exception {
+        try (var spools = new RecordedSpools(Release.LAST, folder);
+                var udpDevice = new UdpPeer()) {
+            var today = spools.start(null);
+            try (var tcpDevice = new Socket(InetAddress.getLoopbackAddress(), spools.syslogPort)) {
+                tcpDevice.getOutputStream().write("<13>later\n".getBytes(StandardCharsets.UTF_8));
+            }
+            udpDevice.send(new InetSocketAddress(InetAddress.getLoopbackAddress(), spools.syslogPort), "<13>later");
+            spools.awaitSpooled(RecordedSpools.MESSAGES + 2);
+
+            spools.start(Release.LAST, "--takeover");
+            assertThat(today.exitCode(90)).as(today::output).isZero();
+            spools.startDirector();
+
+            spools.assertAllArrives("9 <13>later", List.of("<13>later"));
+        }
+    }
+
+    @Test
+    void theLastReleaseServesThePoolsAndHeadersThatThisVersionHasStored() throws Exception {
+        try (var director = StubDirector.answering("stub");
+                var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
+            var today = installation.start();
+            installation.leadPoolTo(director);
+            var token = installation.api.post(
+                    "/api/v1/clusters/pool/tokens", "{\"name\": \"later\", \"attributes\": {\"tenant\": \"acme\"}}");
+
+            var released = goBack(installation, today, Release.LAST);
+
+            installation.assertPoolSetsHeaders(director, token.json().getString("value"));
+            assertThat(released.output()).doesNotContain("ERROR", "not understood");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void theSecondReleaseServesOncePoolsAndNewerSettingsAreRemoved() throws Exception {
+        try (var director = StubDirector.answering("stub");
+                var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
+            try (var database = installation.connectToSqlite()) {
+                RecordedInstallation.leadTo(director, database);
+            }
+            var today = installation.start();
+            var newer = installation.changeCluster("""
+                    {"balancing": {"panic_threshold": 40, "rebalance": {"close_tcp": true}},
+                     "health": {"silence_timeout": "20s"}, "services": {"http": {"headers": {"set": {"X-A": "b"}}}}}""");
+            assertThat(newer.status()).as(newer.body()).isEqualTo(200);
+
+            var removed = installation.changeCluster("""
+                    {"balancing": {"panic_threshold": null, "rebalance": {"close_tcp": null}},
+                     "health": {"silence_timeout": null}, "services": {"http": {"headers": null}}}""");
+            assertThat(removed.status()).as(removed.body()).isEqualTo(200);
+            for (var pool : List.of("pool", "discovered")) {
+                var deleted = installation.api.delete("/api/v1/clusters/" + pool, "*");
+                assertThat(deleted.status()).as(deleted.body()).isBetween(200, 204);
+            }
+            var released = goBack(installation, today, Release.C3BDC7BB);
+
+            installation.awaitVerdict("127.0.0.1", installation.credential("valid"), "200");
+            assertThat(installation.verdict(installation.credential("revoked"))).startsWith("token_");
+            assertThat(installation
+                            .changeCluster("{\"retry\": {\"budget_percent\": 11}}")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(released.output()).doesNotContain("ERROR", "SEVERE", "cannot be read");
+        }
+    }
+
+    private static JavaProcess goBack(RecordedInstallation installation, JavaProcess today, Release release) {
+        var released = installation.start(release, "--takeover");
+        assertThat(today.exitCode(90)).as(released::output).isZero();
+        return released;
+    }
+}
