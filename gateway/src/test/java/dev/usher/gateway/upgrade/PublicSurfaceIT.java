@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `src/test/releases/write-surface` writes for a release.
 ///
 /// A default that was changed on purpose is announced in the upgrade steps and in `surface/announced/`, in a file named
-/// like its list, by a line with the subject, a tab and `default=` with the new value.
+/// like its list, by a line with the subject, a tab and `default=` with the new value. So is, with `type=`, a
+/// list that is now split at commas, if none of its values could contain one.
 class PublicSurfaceIT {
     private static final Path RELEASES = Path.of("src/test/releases");
 

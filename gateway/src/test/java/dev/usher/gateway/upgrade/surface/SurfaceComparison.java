@@ -48,7 +48,8 @@ public record SurfaceComparison(SurfaceList released, SurfaceList current, Surfa
     }
 
     private boolean isAnnounced(String subject, String aspect) {
-        return ANNOUNCEABLE.contains(aspect)
+        boolean splitsNow = current.value(subject, aspect).equals(released.value(subject, aspect) + " split at ,");
+        return (ANNOUNCEABLE.contains(aspect) || splitsNow)
                 && announced.aspects(subject).contains(aspect)
                 && announced.value(subject, aspect).equals(current.value(subject, aspect));
     }

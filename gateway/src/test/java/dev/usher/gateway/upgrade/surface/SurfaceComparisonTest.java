@@ -78,6 +78,14 @@ class SurfaceComparisonTest {
     }
 
     @Test
+    void aListThatIsNowSplitAtCommasMustBeAnnounced() {
+        var split = "a\ttype=list of text split at ,";
+
+        assertThat(changes("a\ttype=list of text", split, split)).isEmpty();
+        assertThat(changes("a\ttype=list of text", split, "")).hasSize(1);
+    }
+
+    @Test
     void anAnnouncementCoversNoOtherValueAndNoType() {
         assertThat(changes("a\tdefault=5s", "a\tdefault=7s", "a\tdefault=6s")).hasSize(2);
         assertThat(changes("a\tdefault=5s", "a\tdefault=5s", "a\tdefault=5s")).hasSize(1);
