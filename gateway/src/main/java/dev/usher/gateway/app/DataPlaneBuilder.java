@@ -143,6 +143,7 @@ final class DataPlaneBuilder {
                 new HeapUsage(context.ticker())::exceeds,
                 settings.explainHistory(),
                 tracer,
-                new SpoolOwner(settings.name(), settings.dataDir(), context.file()));
+                new SpoolOwner(settings.name(), settings.dataDir(), context.file()),
+                true);
     }
 }

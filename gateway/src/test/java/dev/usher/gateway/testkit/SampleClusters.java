@@ -59,6 +59,13 @@ public final class SampleClusters {
         return directors;
     }
 
+    /// The default check of a pool.
+    public static HealthSettings tcpCheck() {
+        var interval = Duration.ofMillis(500);
+        return new HealthSettings(
+                HealthSettings.CheckKind.TCP, HTTP, "/", interval, Duration.ofSeconds(1), Duration.ofSeconds(10), 2, 2);
+    }
+
     /// An HTTP health check of `/health`, with thresholds of 2.
     public static HealthSettings healthCheck(Duration interval, Duration timeout) {
         return new HealthSettings(

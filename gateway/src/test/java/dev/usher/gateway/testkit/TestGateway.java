@@ -119,7 +119,8 @@ public final class TestGateway implements AutoCloseable {
                                 _ -> options.heapFull.get(),
                                 options.explainHistory,
                                 options.tracer,
-                                new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")))),
+                                new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")),
+                                options.checksHold)),
                 new NettyResources(
                         acceptors,
                         eventLoops,

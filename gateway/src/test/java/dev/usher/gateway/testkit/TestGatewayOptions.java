@@ -58,6 +58,7 @@ public final class TestGatewayOptions {
     int connectionsPerDirector = 1024;
     boolean directorsUp = true;
     boolean healthChecksEnabled;
+    boolean checksHold;
     long bufferBytes = Long.MAX_VALUE;
     LoadSheddingSettings loadShedding = new LoadSheddingSettings(Duration.ZERO, 0);
     AtomicBoolean heapFull = new AtomicBoolean();
@@ -240,6 +241,12 @@ public final class TestGatewayOptions {
         return this;
     }
 
+    /// Runs real health checks by TCP, and the closes of syslog Directors count only if they hold empty connections.
+    public TestGatewayOptions withHoldChecks() {
+        checksHold = true;
+        return withHealthChecks();
+    }
+
     /// Limits all buffers of the gateway to `bytes`.
     public TestGatewayOptions bufferBytes(long bytes) {
         bufferBytes = bytes;
@@ -361,7 +368,9 @@ public final class TestGatewayOptions {
                         connectionAllowList,
                         trustedProxies,
                         configured.tokenRequirement());
-        var check = SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
+        var check = checksHold
+                ? SampleClusters.tcpCheck()
+                : SampleClusters.healthCheck(Duration.ofMillis(500), Duration.ofMillis(400));
         var cluster = new Cluster(
                 SampleClusters.EU_WEST,
                 true,

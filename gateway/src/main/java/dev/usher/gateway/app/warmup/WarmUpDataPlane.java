@@ -135,7 +135,8 @@ final class WarmUpDataPlane implements AutoCloseable {
                 _ -> false,
                 settings.explainHistory(),
                 null,
-                new SpoolOwner(settings.name(), settings.dataDir(), Path.of("warm-up")));
+                new SpoolOwner(settings.name(), settings.dataDir(), Path.of("warm-up")),
+                false);
         var dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options),

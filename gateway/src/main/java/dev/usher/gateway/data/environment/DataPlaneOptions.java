@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param heapExceedsPercent whether more of the heap than that is in use; may block
 /// @param explainHistory how many refusals are remembered, and how many other exchanges by each event loop
 /// @param tracer null without tracing
+/// @param checksHold whether syslog Directors must hold an empty connection; false where no health is checked
 public record DataPlaneOptions(
         LoadSheddingSettings loadShedding,
         IntPredicate heapExceedsPercent,
         int explainHistory,
         @Nullable RequestTracer tracer,
-        SpoolOwner spoolOwner) {}
+        SpoolOwner spoolOwner,
+        boolean checksHold) {}

@@ -12,7 +12,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Lets an ejected endpoint take requests again once `healthy_after` checks of its own port have passed in
-/// a row, in quick succession, and not before [EjectionBackoff] allows it.
+/// a row, in quick succession, and not before [EjectionBackoff] allows it. A proxy without its collector passes those
+/// checks, so an endpoint that cannot hold a connection stays out.
 ///
 /// *Thread-safe:* its fields are guarded by its own lock, which is not held while it calls listeners.
 final class EjectedEndpointRecovery implements ProbeListener {
@@ -87,7 +88,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
             if (running == null || ejection == null || check == null) {
                 return;
             }
-            successesInARow = result.ok() ? successesInARow + 1 : 0;
+            successesInARow = result.ok() && !endpoint.hold().isFailing() ? successesInARow + 1 : 0;
             if (successesInARow == 0 || !mayReturn(check)) {
                 return;
             }

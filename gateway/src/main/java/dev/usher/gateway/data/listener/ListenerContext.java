@@ -184,6 +184,10 @@ public final class ListenerContext {
         return shared.recordsExchanges();
     }
 
+    public boolean checksHold() {
+        return shared.options().checksHold();
+    }
+
     /// Logs an ended exchange, and remembers it for `explain`.
     ///
     /// @param served gets it unless it has a cause

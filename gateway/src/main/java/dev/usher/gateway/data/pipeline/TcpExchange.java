@@ -68,6 +68,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private boolean established;
     private boolean refused;
     private boolean ended;
+    private boolean delivered;
     private boolean outlivesConnection;
     private @Nullable String refusalDetail;
     private long bytesIn;
@@ -148,7 +149,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     /// Messages that wait for a Director keep the place of their connection in the listener's limits.
     private void onConnectionClosed() {
-        if (!ended) {
+        if (!ended && !delivered) {
             outlivesConnection = true;
             listener.limiter.add(source());
         }
@@ -356,6 +357,20 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     }
 
     @Override
+    public void onDelivered() {
+        if (delivered) {
+            return;
+        }
+        delivered = true;
+        if (outlivesConnection) {
+            listener.limiter.remove(source(), 1);
+        }
+        if (listener.spool != null) {
+            client.connection().channel().attr(PLACE).get().leave();
+        }
+    }
+
+    @Override
     public void onEnded(
             @Nullable RejectionCause cause,
             @Nullable String detail,
@@ -366,9 +381,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         closeConnection(cause);
         registry.remove(this);
         account.release();
-        if (outlivesConnection) {
-            listener.limiter.remove(source(), 1);
-        }
+        onDelivered();
         if (cause != null) {
             listener.meters.rejected(cause);
         }

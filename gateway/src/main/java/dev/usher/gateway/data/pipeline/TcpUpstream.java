@@ -11,6 +11,7 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.syslog.HoldCheck;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.spool.SpoolOrigin;
@@ -18,7 +19,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// one event loop.*
 abstract class TcpUpstream implements UpstreamCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpUpstream.class.getName());
-
-    /// A timeout that is noticed this much too late shows that the gateway itself was not running.
-    private static final long STALLED_NANOS = Duration.ofMillis(200).toNanos();
 
     final ListenerContext listener;
 
@@ -79,21 +77,27 @@ abstract class TcpUpstream implements UpstreamCallbacks {
         var foreignSource = sourceAddress() == SourceAddressMode.TRANSPARENT
                 ? origin.source().toInetAddress()
                 : null;
-        var timeout = listenerSettings.timeouts().connect();
-        long deadlineNanos = ticker.nanos() + timeout.toNanos();
-        connector.openForRelay(peer, proxyHeader(), foreignSource, timeout, failure -> {
-            if (failure == null || !failure.cause().directorFailed()) {
-                done.accept(failure);
-                return;
+        dialer().connect(endpoint, connector, foreignSource, peer, done);
+    }
+
+    @Override
+    public void checkHold(EndpointHealth endpoint) {
+        var status = endpoint.hold();
+        if (!listener.checksHold()) {
+            status.trust();
+        } else if (status.want(nowNanos())) {
+            var connector = directors.connector(endpoint);
+            if (connector == null) {
+                status.onCheckEnded(nowNanos());
+            } else {
+                var environment = new HoldCheckEnvironment(dialer(), endpoint, directors.copy(), connector);
+                new HoldCheck(status, Objects.requireNonNull(settings.syslog()), environment).start();
             }
-            long overdueNanos = settings.syslog() == null ? -1 : ticker.nanos() - deadlineNanos;
-            // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
-            if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
-                state.clusters.recordConnectFailure(endpoint, failure);
-            }
-            done.accept(
-                    overdueNanos < 0 ? failure : new ConnectFailure(RejectionCause.DIRECTOR_TIMEOUT, failure.reason()));
-        });
+        }
+    }
+
+    private DirectorDialer dialer() {
+        return new DirectorDialer(listener, listenerSettings, state, proxyHeader());
     }
 
     @Override
@@ -108,6 +112,19 @@ abstract class TcpUpstream implements UpstreamCallbacks {
                 "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
                         + "(expected: that it reads them and closes the connection; if it never closes, set "
                         + "resend: off){3}",
+                listener.name,
+                endpoint.director(),
+                origin.source(),
+                suppressed));
+    }
+
+    @Override
+    public void onMessagesSuspect(EndpointHealth endpoint) {
+        listener.stallWarnings.log(suppressed -> LOG.log(
+                System.Logger.Level.WARNING,
+                "listener {0}: connections to director {1} keep breaking with some messages from {2}, which wait until "
+                        + "a Director takes others (expected: Directors that read this framing, size and "
+                        + "source_address){3}",
                 listener.name,
                 endpoint.director(),
                 origin.source(),

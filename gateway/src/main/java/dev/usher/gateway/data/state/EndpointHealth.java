@@ -24,6 +24,7 @@ public final class EndpointHealth {
     private final Address address;
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
     private final AtomicInteger failuresInARow = new AtomicInteger();
+    private final HoldStatus hold = new HoldStatus();
 
     /// Changed by [InFlightSlot] only.
     final AtomicInteger inFlight = new AtomicInteger();
@@ -88,6 +89,10 @@ public final class EndpointHealth {
     public @Nullable String loop() {
         var check = loopCheck;
         return check == null ? null : check.get();
+    }
+
+    public HoldStatus hold() {
+        return hold;
     }
 
     /// Null while it is not ejected.

@@ -31,9 +31,18 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     public ServiceDirectorSelector(
             EventLoopClusters clusters, AuthenticatedExchange exchange, ListenerProtocol protocol) {
-        this.traffic = Traffic.ofDevices(protocol);
+        this(clusters, exchange, Traffic.ofDevices(protocol));
+    }
+
+    private ServiceDirectorSelector(EventLoopClusters clusters, AuthenticatedExchange exchange, Traffic traffic) {
+        this.traffic = traffic;
         this.clusters = clusters;
         this.exchange = exchange;
+    }
+
+    /// One for the same service, which a later [#reroute] of this one does not change.
+    public ServiceDirectorSelector copy() {
+        return new ServiceDirectorSelector(clusters, exchange, traffic);
     }
 
     /// Selects from another cluster or service from now on.

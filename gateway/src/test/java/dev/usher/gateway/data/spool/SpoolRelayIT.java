@@ -328,27 +328,6 @@ class SpoolRelayIT {
     }
 
     @Test
-    void aShutdownSpoolsMessagesWhoseConfirmationIsInDoubt() throws IOException {
-        time.setSpeed(0);
-        try (var gateway = start(TCP, director.port());
-                var sender = Sockets.connect(gateway.port())) {
-            gateway.setHealth("a", DirectorHealth.UP);
-            Sockets.write(sender, "a\n");
-            sender.shutdownOutput();
-            try (var late = director.accept()) {
-                assertThat(Sockets.readToEnd(late)).isEqualTo("a\n");
-                gateway.awaitReauthorised();
-                time.skip(Duration.ofMillis(300));
-            }
-            director.accept();
-
-            gateway.dataPlane().cutAll().join();
-
-            await("it is spooled", () -> status(gateway).messages() == 1);
-        }
-    }
-
-    @Test
     void aMessageThatBreaksDirectorsCostsOtherDevicesNothing() throws IOException {
         try (var gateway = start(TCP, director.port())) {
             spool(gateway, "127.0.0.2", "poison\n");

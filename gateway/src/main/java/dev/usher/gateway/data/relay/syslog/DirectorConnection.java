@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.HoldStatus;
 import dev.usher.gateway.data.state.InFlightSlot;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -17,19 +18,30 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Syslog has no acknowledgements, and that of TCP comes from the Director's kernel. But a server closes a connection
 /// when it has read its end. So if the Director closes in order after the gateway has half-closed, it has read
-/// everything, unless it had another reason just then ([ConfirmationCheck]).
+/// everything, unless it had another reason just then ([HoldStatus]).
+///
+/// A connection that a proxy gives up, or that its collector rejects, is closed as well. So the gateway half-closes
+/// only a
+/// connection that has outlived a younger, empty one, the *question*.
 ///
 /// A Director that ends its output first has either closed its socket, or asks its senders to leave and reads on, as
 /// Vector does. Only the first answers further data with a reset, so a probe tells them apart. If it dies with unread
-/// messages, its kernel sends a reset only while the gateway has not ended its own output, so that waits until the
-/// [ConfirmationCheck] has passed. *Confined to one event loop.*
+/// messages, its kernel sends a reset only while the gateway has not ended its own output, so that waits for the
+/// verdict of the [HoldStatus]. *Confined to one event loop.*
 final class DirectorConnection implements TcpPeer.Listener {
+    /// Syslog has no responses, but a greeting and an echo are tolerated.
+    static final long GREETING_BYTES_MAX = 64 << 10;
+
     /// The kernel takes little more than it can send, so that a slow Director's progress can be seen.
     private static final long UNSENT_BYTES_MAX = 256 << 10;
 
     /// The pauses between two looks at the socket double up to this. A Director that ends its output only in order to
     /// close has done so by then, so that is when the probe is sent.
     private static final long DELIVERY_CHECK_MILLIS_MAX = 128;
+
+    /// Between the last message and the request for a confirmation. A Director that closes the connection because of a
+    /// message, or at its connection limit, has mostly done so by then, and does not seem to confirm.
+    private static final Duration QUIET_TIME = Duration.ofMillis(10);
 
     private static final long STAYS_OPEN_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -40,38 +52,46 @@ final class DirectorConnection implements TcpPeer.Listener {
     private final TcpPeer peer = new TcpPeer(this);
     private State state = State.CONNECTING;
     private boolean hasWritten;
+    private boolean questioned;
+
+    /// Since when it is known to have outlived a question; null if it is not.
+    private @Nullable Long reachedNanos;
+
     private boolean endedFirst;
-    private boolean askedToConfirm;
     private boolean outputEnded;
-    private @Nullable ConfirmationCheck check;
-    private long toleratedBytes = 64 << 10;
+    private @Nullable EmptyConnection question;
+    private boolean hasFullWindow;
+    private boolean hasty;
+    private long openedNanos;
+    private long connectedNanos;
+    private long askedNanos;
+    private long closedNanos;
+    private long toleratedBytes = GREETING_BYTES_MAX;
     private long firstWriteNanos;
     private long lastProgressNanos;
 
     private enum State {
         CONNECTING,
         OPEN,
+        /// Nothing more is written, and the question is not answered yet.
+        QUESTIONED,
         /// Nothing more is written; it is about to be half-closed.
         QUIET,
         /// The Director has ended its output first, and may still reset the connection.
         PROBING,
-        /// The probe is sent, and the gateway's output stays open while the check runs.
+        /// The probe is sent, and the gateway's output stays open until the verdict.
         CHECKING,
         CONFIRMING,
         CLOSED
     }
 
-    /// Receives the events of a connection. After [#onConfirmed] or [#onFailed] it is closed.
+    /// Receives the events of a connection. After [#onClosed] or [#onFailed] it is closed.
     interface Owner {
         /// It was opened, or can take more.
         void onReady();
 
-        void onConfirmed();
-
-        /// Whether a failure of the connection counts against the Director.
-        default boolean countsFailures() {
-            return true;
-        }
+        /// The Director has closed it in order. The owner has to release `slot`.
+        void onClosed(InFlightSlot slot, HoldStatus.Close close);
 
         /// It could not be opened, or the Director closed or reset it.
         void onFailed(RejectionCause cause, String reason);
@@ -85,6 +105,8 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     void open() {
+        callbacks.checkHold(endpoint());
+        openedNanos = callbacks.nowNanos();
         callbacks.connect(slot.endpoint(), peer, failure -> {
             if (state == State.CLOSED) {
                 peer.reset();
@@ -92,6 +114,7 @@ final class DirectorConnection implements TcpPeer.Listener {
                 fail(failure.cause(), failure.reason());
             } else {
                 state = State.OPEN;
+                connectedNanos = callbacks.nowNanos();
                 lastProgressNanos = clock.at(callbacks.nowNanos());
                 peer.channel().config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
                 owner.onReady();
@@ -126,18 +149,20 @@ final class DirectorConnection implements TcpPeer.Listener {
         return endedFirst;
     }
 
-    /// Whether the Director has refused another connection after it ended its output first.
-    boolean isDirectorStopping() {
-        return check != null && check.wasRefused();
+    /// To be called with each periodic run.
+    void checkHold(long nowNanos) {
+        callbacks.checkHold(endpoint());
+        if (isOpen() && hasWritten) {
+            endpoint().hold().onBusy(openedNanos, nowNanos);
+            if (reachedNanos == null && endpoint().hold().hasAnsweredSince(connectedNanos)) {
+                reachedNanos = nowNanos;
+            }
+        }
     }
 
     /// Whether all was handed to the kernel a while ago, and the Director has not closed the connection.
     boolean staysOpen(long nowNanos) {
         return outputEnded && !endedFirst && idleNanos(nowNanos) >= STAYS_OPEN_NANOS;
-    }
-
-    boolean wasAskedToConfirm() {
-        return askedToConfirm;
     }
 
     /// The time since the first write; 0 before it.
@@ -152,7 +177,10 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     /// Whether the Director has to read or confirm before anything else can happen.
     boolean waitsForDirector() {
-        return state == State.CONFIRMING || state == State.PROBING || isOpen() && !peer.isWritable();
+        return state == State.QUESTIONED
+                || state == State.CONFIRMING
+                || state == State.PROBING
+                || isOpen() && !peer.isWritable();
     }
 
     void write(ByteBuf messages, long nowNanos) {
@@ -164,12 +192,53 @@ final class DirectorConnection implements TcpPeer.Listener {
         peer.flush();
     }
 
-    /// Half-closes it after `delay`, so that the Director confirms what was written.
-    void requestConfirmation(Duration delay, long nowNanos) {
-        state = State.QUIET;
+    /// Sends the question, unless this connection has outlived one already.
+    void question(long nowNanos) {
+        if (!questioned && !endpoint().hold().hasAnsweredSince(connectedNanos)) {
+            question = new EmptyConnection(nowNanos, true, this::onAnswered);
+            question.open((peer, done) -> callbacks.connect(endpoint(), peer, done));
+        }
+        questioned = true;
+    }
+
+    /// If the question cannot be opened, no proxy is there that accepts for a collector.
+    private void onAnswered(EmptyConnection answered) {
+        closeQuestion();
+        if (answered.failure() == null) {
+            endpoint().hold().onAnswered(answered.openedNanos);
+        }
+        if (state == State.QUESTIONED) {
+            endOutputSoon();
+        }
+    }
+
+    private void closeQuestion() {
+        if (question != null) {
+            question.close();
+            question = null;
+        }
+    }
+
+    /// Half-closes it after the answer to any question, so that the Director confirms what was written.
+    ///
+    /// @param fullWindow whether it has had more than a proxy takes without its collector, and so needs no quiet time
+    void requestConfirmation(boolean fullWindow, long nowNanos) {
+        state = State.QUESTIONED;
+        hasFullWindow = fullWindow;
         lastProgressNanos = clock.at(nowNanos);
-        after(delay, () -> {
+        if (question == null) {
+            endOutputSoon();
+        }
+    }
+
+    private void endOutputSoon() {
+        state = State.QUIET;
+        boolean crowded = endpoint().hold().isCrowded(callbacks.nowNanos());
+        hasty = !hasFullWindow && !crowded;
+        var quietTime = crowded ? Duration.ofNanos(HoldStatus.OUTLIVE_NANOS) : QUIET_TIME;
+        after(hasFullWindow ? Duration.ZERO : quietTime, () -> {
             if (state == State.QUIET) {
+                askedNanos = callbacks.nowNanos();
                 endOutput();
             }
         });
@@ -177,7 +246,6 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     private void endOutput() {
         state = State.CONFIRMING;
-        askedToConfirm = true;
         peer.endOutput(() -> outputEnded = true);
     }
 
@@ -185,29 +253,32 @@ final class DirectorConnection implements TcpPeer.Listener {
         var _ = Timers.on(peer.channel().eventLoop()).after(delay, task);
     }
 
-    /// Closes it in order, without a call to the owner.
-    void close() {
+    /// Ends a connection that the Director keeps open, as if the Director had closed it.
+    void closeInPlaceOfDirector(long nowNanos) {
+        askedNanos = nowNanos;
+        closedNanos = nowNanos;
+        finish();
+    }
+
+    private void finish() {
         state = State.CLOSED;
-        stopCheck();
+        closeQuestion();
         peer.close();
-        slot.release(false);
+        owner.onClosed(slot, close());
+    }
+
+    private HoldStatus.Close close() {
+        return new HoldStatus.Close(openedNanos, askedNanos, closedNanos, hasty);
     }
 
     /// Resets it, without a call to the owner.
     void abort(boolean directorFailed) {
         state = State.CLOSED;
-        stopCheck();
+        closeQuestion();
         peer.reset();
         slot.release(directorFailed);
     }
 
-    private void stopCheck() {
-        if (check != null) {
-            check.stop();
-        }
-    }
-
-    /// Syslog has no responses. An echo is tolerated, but not a flood.
     @Override
     public void onData(ByteBuf data) {
         toleratedBytes -= data.readableBytes();
@@ -227,65 +298,68 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     @Override
     public void onInputEnd() {
+        closedNanos = callbacks.nowNanos();
         if (state == State.CONNECTING) {
             // The TLS handshake would wait for its timeout.
             peer.channel().close();
         } else if (state == State.CONFIRMING && peer.isFinished()) {
             checkDelivery(1);
-        } else if (hasWritten && state != State.CLOSED && peer.canProbe()) {
-            endedFirst = true;
-            // If the gateway's own end waits behind messages, those are the probe.
-            state = state == State.CONFIRMING ? state : State.PROBING;
-            lastProgressNanos = clock.at(callbacks.nowNanos());
-            checkDelivery(1);
+        } else if (hasWritten && state != State.CLOSED) {
+            onEndedFirst();
         } else {
             onClosedByDirector("it closed the connection");
         }
+    }
+
+    /// A proxy can pass a rejection on as a half-close. So only a connection that has been with a collector for a while
+    /// can have been asked to leave.
+    private void onEndedFirst() {
+        var hold = endpoint().hold();
+        if (peer.delivery() != TcpPeer.Delivery.REJECTED) {
+            hold.onEndedUnasked(closedNanos);
+        }
+        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= HoldStatus.OUTLIVE_NANOS / 2;
+        if (!peer.canProbe() || !reached && !hold.isTrusted()) {
+            onClosedByDirector("it closed the connection");
+            return;
+        }
+        endedFirst = true;
+        askedNanos = closedNanos;
+        hasty = false;
+        // If the gateway's own end waits behind messages, those are the probe.
+        state = state == State.CONFIRMING ? state : State.PROBING;
+        lastProgressNanos = clock.at(closedNanos);
+        checkDelivery(1);
     }
 
     /// The Director's FIN may have crossed the last messages, or only our own FIN. No event tells which, so the
     /// socket is asked again, until it knows or the owner gives up.
     private void checkDelivery(long retryMillis) {
         var delivery = peer.delivery();
-        if (delivery == TcpPeer.Delivery.REJECTED) {
+        var verdict = endedFirst ? endpoint().hold().judge(close()) : HoldStatus.Verdict.CONFIRMED;
+        if (delivery == TcpPeer.Delivery.REJECTED || verdict == HoldStatus.Verdict.REFUTED) {
             onClosedByDirector(
                     endedFirst ? "it closed the connection" : "it closed the connection before it had read everything");
-        } else if (delivery == TcpPeer.Delivery.ACKNOWLEDGED && (!endedFirst || hasPassedCheck())) {
-            close();
-            if (!endedFirst) {
-                slot.endpoint().recordSuccess();
-            }
-            owner.onConfirmed();
+        } else if (delivery == TcpPeer.Delivery.ACKNOWLEDGED && verdict == HoldStatus.Verdict.CONFIRMED) {
+            finish();
         } else {
-            boolean sent = endedFirst && retryMillis == DELIVERY_CHECK_MILLIS_MAX && examineHalfClose();
+            boolean sent = endedFirst && retryMillis == DELIVERY_CHECK_MILLIS_MAX && examineHalfClose(verdict);
             checkDeliveryAfter(sent ? 1 : retryMillis);
         }
     }
 
     /// Takes the next step after the Director has ended its output first, and returns whether that sent anything.
-    private boolean examineHalfClose() {
-        if (check == null) {
-            check = new ConfirmationCheck(
-                    this, callbacks, clock, () -> onClosedByDirector("it ended this connection and the next"));
-            check.start();
-        }
+    private boolean examineHalfClose(HoldStatus.Verdict verdict) {
         if (state == State.PROBING && peer.probe()) {
             state = State.CHECKING;
             return true;
         }
-        if (hasPassedCheck()) {
-            stopCheck();
-            if (state == State.CHECKING) {
-                lastProgressNanos = clock.at(callbacks.nowNanos());
-                endOutput();
-                return true;
-            }
+        if (state == State.CHECKING && verdict == HoldStatus.Verdict.CONFIRMED) {
+            lastProgressNanos = clock.at(callbacks.nowNanos());
+            endOutput();
+            return true;
         }
         return false;
-    }
-
-    private boolean hasPassedCheck() {
-        return check != null && check.hasPassed(callbacks.nowNanos());
     }
 
     private void checkDeliveryAfter(long millis) {
@@ -316,7 +390,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     private void fail(RejectionCause cause, String reason) {
-        abort(cause.directorFailed() && owner.countsFailures());
+        abort(cause.directorFailed());
         owner.onFailed(cause, reason);
     }
 }

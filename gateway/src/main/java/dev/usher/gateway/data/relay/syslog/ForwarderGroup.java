@@ -61,6 +61,10 @@ final class ForwarderGroup {
         return all.stream().anyMatch(forwarder -> forwarder.spill != null && !forwarder.spill.hasRoom());
     }
 
+    boolean isIdle() {
+        return all.stream().allMatch(SyslogForwarder::isIdle);
+    }
+
     void advance() {
         for (int i = 0; i < all.size() && !aborted; i++) {
             all.get(i).advance();

@@ -12,16 +12,13 @@ import java.util.function.LongSupplier;
 /// The messages of one [SyslogForwarder], from their arrival until a Director has confirmed them.
 ///
 /// They are kept in batches of whole messages, which pass in order through three states: waiting, unconfirmed (written
-/// to the current connection), and confirmed a moment ago. A batch is what one read of the Device brought.
+/// to the current connection), and among the [PendingCloses]. A batch is what one read of the Device brought.
 /// *Confined to one event loop.*
 final class MessageQueue {
     private static final int BATCH_BYTES_MAX = 64 << 10;
 
     /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
     private static final int BATCH_OVERHEAD_BYTES = 192;
-
-    /// How much of what a Director has confirmed stays for a moment, in case it dies before it has stored that.
-    private static final int CONFIRMED_BYTES_MAX = 512 << 10;
 
     /// After so many broken connections a batch is suspect, and after so many it is given up.
     private static final int BREAKS_OF_SUSPECT = 2;
@@ -33,11 +30,6 @@ final class MessageQueue {
     private final LongConsumer addBufferedBytes;
     private final Batches waiting = new Batches();
     private final Batches unconfirmed = new Batches();
-    private final Batches confirmed = new Batches();
-
-    /// In place of `confirmed`, while a [ConfirmationCheck] runs.
-    private final Batches doubted = new Batches();
-
     private final LongSupplier clock;
 
     /// Whether the messages that are appended now may have reached a Director before they were spooled.
@@ -51,7 +43,7 @@ final class MessageQueue {
         NEW,
         /// It was written to a Director.
         RESENT,
-        /// It may be what breaks connections, so it is written only in a [MessageTrial].
+        /// It may be what breaks connections, so it is written only to a Director that holds an empty one.
         SUSPECT
     }
 
@@ -59,7 +51,6 @@ final class MessageQueue {
         private final ByteBuf bytes;
         private int messages;
         private boolean written;
-        private boolean resentForDoubt;
         private long arrivalNanos;
         private boolean countsOctets;
 
@@ -68,6 +59,9 @@ final class MessageQueue {
 
         /// How many Directors closed their connection while they had it.
         private int brokenConnections;
+
+        /// Whether the Director to which it was last written had taken other messages since it broke a connection.
+        private boolean onTrial;
 
         Batch(ByteBuf bytes) {
             this.bytes = bytes;
@@ -79,16 +73,20 @@ final class MessageQueue {
     }
 
     /// Batches in order, and the memory that they take.
-    private static final class Batches {
+    static final class Batches {
         private final ArrayDeque<Batch> list = new ArrayDeque<>(4);
         private long size;
 
-        void addLast(Batch batch) {
+        long bytes() {
+            return size;
+        }
+
+        private void addLast(Batch batch) {
             list.addLast(batch);
             size += batch.size();
         }
 
-        Batch removeFirst() {
+        private Batch removeFirst() {
             size -= list.getFirst().size();
             return list.removeFirst();
         }
@@ -101,8 +99,21 @@ final class MessageQueue {
             return messages;
         }
 
+        boolean hasLastAttempt() {
+            return list.stream().anyMatch(MessageQueue::isLastAttempt);
+        }
+
+        /// The earlier of `nanos` and the arrival of each batch.
+        long earliestArrival(long nanos) {
+            long earliest = nanos;
+            for (var batch : list) {
+                earliest = batch.arrivalNanos - earliest < 0 ? batch.arrivalNanos : earliest;
+            }
+            return earliest;
+        }
+
         /// Moves all batches to the beginning of `other`.
-        void prependTo(Batches other) {
+        private void prependTo(Batches other) {
             while (!list.isEmpty()) {
                 other.list.addFirst(list.removeLast());
             }
@@ -160,10 +171,8 @@ final class MessageQueue {
         return new Spilled(batch.bytes, batch.messages, batch.countsOctets, batch.written, batch.arrivalNanos);
     }
 
-    /// Forgets, without counting them, messages that the spool still has.
+    /// Forgets, without counting them, waiting messages that the spool still has.
     void forgetUndelivered() {
-        releaseAll(doubted);
-        releaseAll(unconfirmed);
         releaseAll(waiting);
     }
 
@@ -184,9 +193,35 @@ final class MessageQueue {
         return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
     }
 
-    /// Whether the next batch is given up if one more connection breaks with it.
+    /// Whether the next batch may be given up if one more connection breaks with it.
     boolean isLastAttempt() {
-        return waiting.size > 0 && waiting.list.getFirst().brokenConnections == BREAKS_MAX - 1;
+        return waiting.size > 0 && isLastAttempt(waiting.list.getFirst());
+    }
+
+    private static boolean isLastAttempt(Batch batch) {
+        return batch.brokenConnections == BREAKS_MAX - 1;
+    }
+
+    boolean hasOnlyLastAttempts() {
+        return waiting.list.stream().allMatch(MessageQueue::isLastAttempt);
+    }
+
+    /// Moves the first batch that is not before its last attempt to the front, and returns whether there is one.
+    boolean letAnotherPass() {
+        for (var batches = waiting.list.iterator(); batches.hasNext(); ) {
+            var batch = batches.next();
+            if (!isLastAttempt(batch)) {
+                batches.remove();
+                waiting.list.addFirst(batch);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The earlier of `nanos` and the arrival of each batch that waits or is unconfirmed.
+    long earliestArrival(long nanos) {
+        return waiting.earliestArrival(unconfirmed.earliestArrival(nanos));
     }
 
     /// How many messages [#takeNext] would give that were never written.
@@ -196,8 +231,11 @@ final class MessageQueue {
     }
 
     /// The next waiting batch, to be written; it is unconfirmed from now on.
-    ByteBuf takeNext() {
+    ///
+    /// @param othersTaken whether its Director has confirmed messages since a connection last broke
+    ByteBuf takeNext(boolean othersTaken) {
         var batch = waiting.removeFirst();
+        batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
         accounting.count(
                 batch.written || batch.sentBefore ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
@@ -205,66 +243,38 @@ final class MessageQueue {
         return batch.bytes.retainedSlice();
     }
 
-    /// Records that the Director has read all that was written.
-    void confirm() {
-        leaveToDirector(unconfirmed.messages());
-        while (unconfirmed.size > 0) {
-            var batch = unconfirmed.removeFirst();
-            batch.brokenConnections = 0;
-            confirmed.addLast(batch);
-        }
-        while (confirmed.size > CONFIRMED_BYTES_MAX) {
-            release(confirmed.removeFirst());
-        }
+    /// Removes what was written, as its connection has ended. It has to be given to [#forget] or [#resend].
+    Batches takeUnconfirmed() {
+        var taken = new Batches();
+        unconfirmed.prependTo(taken);
+        return taken;
     }
 
-    /// Records a confirmation that may be false. What was sent again for that reason before is not doubted again.
+    /// Leaves `batches` to their Director.
     ///
-    /// @return whether any messages are doubted
-    boolean doubt() {
-        forgetConfirmed();
-        while (unconfirmed.size > 0) {
-            var batch = unconfirmed.removeFirst();
-            (batch.resentForDoubt ? confirmed : doubted).addLast(batch);
-        }
-        leaveToDirector(confirmed.messages());
-        return doubted.size > 0;
+    /// @return how many messages they had
+    long forget(Batches batches) {
+        leaveToDirector(batches.messages());
+        return releaseAll(batches);
     }
 
-    void forgetDoubted() {
-        leaveToDirector(releaseAll(doubted));
+    /// Lets `batches` wait again, before the messages that are waiting already.
+    void resend(Batches batches) {
+        batches.prependTo(waiting);
     }
 
-    void resendDoubted() {
-        doubted.list.forEach(batch -> batch.resentForDoubt = true);
-        doubted.prependTo(waiting);
-    }
-
-    void forgetConfirmed() {
-        releaseAll(confirmed);
-    }
-
-    /// Gives up the possibility to send the unconfirmed messages again.
+    /// Records that a connection has broken with `batches`, and gives up those for which that has happened too often.
     ///
-    /// @return how many they were
-    long forgetUnconfirmed() {
-        leaveToDirector(unconfirmed.messages());
-        return releaseAll(unconfirmed);
-    }
-
-    /// Records that the Director closed the connection with the unconfirmed messages, and gives up those for which that
-    /// has happened too often.
-    ///
-    /// @return how many were given up
-    long recordBrokenConnection() {
+    /// @return how many messages were given up
+    long recordBrokenConnection(Batches batches) {
         long lost = 0;
-        for (int i = unconfirmed.list.size(); i > 0; i--) {
-            var batch = unconfirmed.removeFirst();
-            batch.brokenConnections++;
-            if (batch.brokenConnections < BREAKS_MAX) {
-                unconfirmed.addLast(batch);
-            } else {
+        for (int i = batches.list.size(); i > 0; i--) {
+            var batch = batches.removeFirst();
+            if (isLastAttempt(batch) && batch.onTrial) {
                 lost += release(batch);
+            } else {
+                batch.brokenConnections = Math.min(batch.brokenConnections + 1, BREAKS_MAX - 1);
+                batches.addLast(batch);
             }
         }
         leaveToDirector(lost);
@@ -272,19 +282,9 @@ final class MessageQueue {
         return lost;
     }
 
-    /// Lets all that was written wait again, before the messages that are waiting already.
-    void resendWritten() {
-        accounting.move(Place.DIRECTOR, Place.MEMORY, confirmed.messages());
-        unconfirmed.prependTo(waiting);
-        confirmed.prependTo(waiting);
-    }
-
-    /// Gives up all messages that are not confirmed beyond doubt, and returns how many they were.
+    /// Gives up all messages that are waiting, and returns how many they were.
     long discard() {
         long lost = 0;
-        forgetConfirmed();
-        unconfirmed.prependTo(waiting);
-        doubted.prependTo(waiting);
         while (waiting.size > 0) {
             var batch = waiting.removeFirst();
             leaveToDirector(batch.written ? batch.messages : 0);

@@ -1,46 +1,67 @@
 package dev.usher.gateway.data.relay.syslog;
 
+import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
-/// Says when a [SyslogForwarder] may write messages with which two connections have broken.
+/// Decides whether the messages with which connections of a [SyslogForwarder] break are harmful.
 ///
-/// Directors that die one after another break connections too, and one that hangs takes messages until it dies. So
-/// suspect messages go only to a Director that has just shown that it runs, by closing an empty connection at its end.
-/// *Confined to one event loop.*
+/// Connections also break because a Director fails, or refuses everything. So messages are given up only when their
+/// last
+/// attempt has gone to a Director that took other messages since the attempt before. Later messages may pass them for
+/// that purpose. *Confined to one event loop.*
 final class MessageTrial {
-    /// Before the first trial. A common cause of the failures passes, and Directors that the messages have crashed can
-    /// restart before the next gets them.
-    private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
+    private final MessageQueue queue;
+    private final UpstreamCallbacks callbacks;
+    private final long retryNanos;
 
-    /// Pauses are this far apart, so that a Device with many bad messages does not fall behind.
-    private static final long BETWEEN_PAUSES_NANOS = Duration.ofMinutes(1).toNanos();
+    /// When a connection last broke with messages.
+    private long brokenNanos;
 
-    private long pauseStartNanos;
-    private @Nullable EndpointHealth running;
-
-    MessageTrial(long nowNanos) {
-        this.pauseStartNanos = nowNanos - BETWEEN_PAUSES_NANOS;
+    /// @param retry the time between attempts while no Director takes other messages
+    MessageTrial(MessageQueue queue, UpstreamCallbacks callbacks, Duration retry) {
+        this.queue = queue;
+        this.callbacks = callbacks;
+        this.retryNanos = retry.toNanos();
+        this.brokenNanos = callbacks.nowNanos();
     }
 
-    /// Begins a pause if one is due, and returns whether it lasts.
-    boolean pauses(long nowNanos) {
-        if (nowNanos - pauseStartNanos >= BETWEEN_PAUSES_NANOS) {
-            pauseStartNanos = nowNanos;
+    /// Where the next messages go: to `usual`, unless their last attempt needs another Director.
+    EndpointHealth target(EndpointHealth usual) {
+        if (!awaitsOthers(usual)) {
+            return usual;
         }
-        return nowNanos - pauseStartNanos < PAUSE_NANOS;
+        return callbacks.directors().selectable().stream()
+                .filter(this::hasTakenOthers)
+                .findFirst()
+                .orElse(usual);
     }
 
-    /// Notes that `endpoint` has answered the end of an empty connection.
-    void onAnswered(EndpointHealth endpoint) {
-        running = endpoint;
+    /// Whether the next messages are before their last attempt, for which `target` has yet to take others.
+    boolean awaitsOthers(EndpointHealth target) {
+        return queue.isLastAttempt() && !hasTakenOthers(target);
     }
 
-    /// Whether `endpoint` has answered since the previous call. An answer holds for one connection.
-    boolean takeAnswer(EndpointHealth endpoint) {
-        boolean answered = endpoint.equals(running);
-        running = null;
-        return answered;
+    /// Lets other messages pass those that [await them][#awaitsOthers], and returns whether there is anything to send.
+    boolean makeWay(long nowNanos) {
+        return queue.letAnotherPass() || nowNanos - brokenNanos >= retryNanos;
+    }
+
+    boolean hasTakenOthers(EndpointHealth target) {
+        return target.hold().hasTakenSince(brokenNanos);
+    }
+
+    /// Removes the messages that are given up from `written`.
+    void onBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
+        if (written.bytes() > 0) {
+            brokenNanos = callbacks.nowNanos();
+        }
+        callbacks.onMessagesLost(
+                queue.recordBrokenConnection(written),
+                "connections broke with them four times, while their Director took other messages; check that "
+                        + "Directors expect this framing, size and source_address");
+        if (written.hasLastAttempt()) {
+            callbacks.onMessagesSuspect(failed);
+        }
     }
 }

@@ -44,7 +44,7 @@ public final class SyslogCopy {
         this.forwarders = new ForwarderGroup(
                 settings,
                 upstream.directors(),
-                () -> new SyslogForwarder(settings, upstream, accounting, allocator, new Confirmations()));
+                () -> new SyslogForwarder(settings, upstream, accounting, allocator, () -> clock));
         forwarders.update();
     }
 
@@ -102,18 +102,5 @@ public final class SyslogCopy {
     public void close() {
         countAdded();
         forwarders.all.forEach(SyslogForwarder::abort);
-    }
-
-    /// Frees the room of confirmed messages at once.
-    private final class Confirmations implements SyslogForwarder.Observer {
-        @Override
-        public TimeoutClock clock() {
-            return clock;
-        }
-
-        @Override
-        public void onConfirmed() {
-            forwarders.all.forEach(forwarder -> forwarder.queue.forgetConfirmed());
-        }
     }
 }

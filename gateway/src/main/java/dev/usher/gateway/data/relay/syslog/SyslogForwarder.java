@@ -3,17 +3,17 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.device.MessageAccounting;
-import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.syslog.MessageQueue.History;
 import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.HoldStatus;
+import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers a sequence of messages in order, to one Director at a time, and keeps each until that has confirmed it.
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///  no connection ── a message waits ──▶ writing ── window full, interval over, drain ──▶ confirming
 ///        ▲                                 │                                                 │
 ///        ├──── failed: what was written waits again, for another Director ◀──────────────────┤
-///        └──── confirmed: it is forgotten ◀──────────────────────────────────────────────────┘
+///        └──── closed: it is pending until the verdict, and then forgotten or sent again ◀───┘
 /// ```
 ///
 /// *Confined to one event loop.*
@@ -30,20 +30,13 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     /// The window for messages that are sent again, and while memory is short.
     private static final int SMALL_WINDOW_BYTES = 128 << 10;
 
-    /// How long confirmed messages are sent again if their Director fails.
-    private static final long CONFIRMED_NANOS = Duration.ofSeconds(1).toNanos();
+    /// So many windows may be among the [PendingCloses] before the next messages wait.
+    private static final int PENDING_WINDOWS_MAX = 4;
 
     /// After a failure, nothing is written to the next connection for this long: a Director at its connection limit
     /// accepts and closes, which would look as if the messages had broken it.
     private static final long PROBATION_NANOS = Duration.ofMillis(250).toNanos();
 
-    /// Between the last message and the request for a confirmation. A Director that closes the connection because of a
-    /// message, or at its connection limit, has done so by then, and does not seem to confirm.
-    private static final Duration QUIET_TIME = Duration.ofMillis(10);
-
-    private static final long BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
-    private static final int IMMEDIATE_ATTEMPTS = 3;
-    private static final int BACKOFF_DOUBLINGS_MAX = 4;
     private static final int TIMEOUT_DOUBLINGS_MAX = 6;
 
     final MessageQueue queue;
@@ -53,31 +46,25 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     private final UpstreamCallbacks callbacks;
     private final MessageAccounting accounting;
     private final Observer observer;
-    private final Set<DirectorRuntimeState> failedDirectors = new HashSet<>();
+    private final FailedAttempts failures = new FailedAttempts();
     private final UnconfirmedCount withoutResend;
     private final ConfirmationSchedule schedule;
     private final MessageTrial trial;
+    private final PendingCloses closes = new PendingCloses();
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
 
     private @Nullable DirectorConnection connection;
-    private @Nullable ConfirmationCheck check;
 
     /// That of all messages on the connection.
     private History history = History.NEW;
-
-    /// Whether the connection is the empty one before a [MessageTrial].
-    private boolean staysEmpty;
 
     private boolean onProbation;
     private boolean finishing;
     private boolean advancing;
     private boolean advanceAgain;
-    private int failuresInARow;
     private int timeoutDoublings;
-    private long nextAttemptNanos;
-    private long confirmedNanos;
 
     /// When a message was last written, or none was waiting.
     private long lastDeliveryNanos;
@@ -86,8 +73,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     interface Observer {
         TimeoutClock clock();
 
-        /// Whether other messages wait for its confirmations, which a Director may never give with `resend: off`.
-        default boolean blocksOthers() {
+        /// Whether the messages are on disk. They then wait until a Director holds an empty connection, and others wait
+        /// for their confirmation, which a Director may never give with `resend: off`.
+        default boolean replays() {
             return false;
         }
 
@@ -99,7 +87,8 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         /// Called when messages were written, confirmed or put back.
         default void onQueueChanged() {}
 
-        void onConfirmed();
+        /// Called when a Director has closed a connection in order.
+        default void onClosed() {}
 
         default void onDirectorChosen(DirectorRuntimeState director) {}
 
@@ -118,12 +107,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         this.observer = observer;
         this.queue = new MessageQueue(allocator, accounting, callbacks::addBufferedBytes, callbacks::nowNanos);
         this.spill = observer.newSpill();
-        this.nextAttemptNanos = callbacks.nowNanos();
-        this.lastDeliveryNanos = nextAttemptNanos;
+        this.lastDeliveryNanos = callbacks.nowNanos();
         this.withoutResend = new UnconfirmedCount(settings.windowBytes());
-        this.trial = new MessageTrial(nextAttemptNanos);
+        this.trial = new MessageTrial(queue, callbacks, settings.confirmInterval());
         this.schedule =
-                new ConfirmationSchedule(settings.confirmInterval(), callbacks.nextScheduleNumber(), nextAttemptNanos);
+                new ConfirmationSchedule(settings.confirmInterval(), callbacks.nextScheduleNumber(), lastDeliveryNanos);
     }
 
     @Nullable
@@ -134,9 +122,6 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     /// Sends further messages to `target`, once the current Director has confirmed its own.
     void moveTo(EndpointHealth target) {
         endpoint = target;
-        if (connection == null) {
-            queue.forgetConfirmed();
-        }
         observer.onDirectorChosen(target.director());
     }
 
@@ -150,12 +135,30 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     boolean isFinished() {
-        return finishing && isIdle() && check == null;
+        return finishing && isIdle() && closes.isEmpty();
     }
 
-    /// Whether all its messages are confirmed, though that may still be in doubt.
+    /// Whether the connections of all its messages are closed, though verdicts may be pending.
     boolean isIdle() {
         return connection == null && queue.waitingBytes() == 0;
+    }
+
+    /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
+    boolean letsOthersPass() {
+        return connection == null && queue.hasOnlyLastAttempts();
+    }
+
+    long pendingBytes() {
+        return closes.bytes();
+    }
+
+    /// The earlier of `nanos` and the arrival of each message that it may still have to send.
+    long earliestArrival(long nanos) {
+        long earliest = queue.earliestArrival(nanos);
+        for (var entry : closes.all()) {
+            earliest = entry.batches().earliestArrival(earliest);
+        }
+        return earliest;
     }
 
     /// How long messages have been waiting without any being written.
@@ -166,14 +169,15 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     void runPeriodicTasks(long nowNanos) {
-        if (check != null && check.hasPassed(nowNanos)) {
-            endCheck();
-        }
-        expireConfirmed(nowNanos);
+        closes.all().forEach(entry -> callbacks.checkHold(entry.endpoint()));
+        settleCloses();
         if (queue.waitingBytes() == 0) {
             lastDeliveryNanos = nowNanos;
         }
         var current = connection;
+        if (current != null) {
+            current.checkHold(nowNanos);
+        }
         if (current != null && current.waitsForDirector() && current.idleNanos(nowNanos) >= timeoutNanos()) {
             // Each attempt leaves a copy in a Director's socket, so they become rarer while all Directors are slow.
             timeoutDoublings = Math.min(timeoutDoublings + 1, TIMEOUT_DOUBLINGS_MAX);
@@ -182,19 +186,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
         } else if (current != null && spill != null && spill.isConfirmationOverdue(queue, nowNanos)) {
             current.abort(false);
-            queue.forgetConfirmed();
             failOver(current.endpoint(), "it was too slow, so its messages were spooled");
-        } else if (current != null && !settings.resend() && observer.blocksOthers() && current.staysOpen(nowNanos)) {
-            current.close();
-            onConfirmed();
+        } else if (current != null && !settings.resend() && observer.replays() && current.staysOpen(nowNanos)) {
+            current.closeInPlaceOfDirector(nowNanos);
         } else {
             advance();
-        }
-    }
-
-    private void expireConfirmed(long nowNanos) {
-        if (nowNanos - confirmedNanos >= CONFIRMED_NANOS) {
-            queue.forgetConfirmed();
         }
     }
 
@@ -204,37 +200,44 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     /// Leaves `director` at once; returns whether there was a connection to it.
     boolean cut(DirectorRuntimeState director, RejectionCause cause) {
-        if (check != null && check.director().equals(director) && cause.directorFailed()) {
-            onFalseConfirmation();
-        } else if (check != null && check.director().equals(director)) {
-            endCheck();
-        }
         var current = connection;
-        if (current == null || !director.equals(current.endpoint().director())) {
-            advance();
-            return false;
+        boolean connected =
+                current != null && director.equals(current.endpoint().director());
+        var pending = closes.take(entry -> entry.endpoint().director().equals(director));
+        if (current != null && connected) {
+            current.abort(cause.directorFailed());
+            putBack(
+                    current.endpoint(),
+                    cause.directorFailed()
+                            ? "its health checks failed"
+                            : "it did not confirm before the end of its drain");
         }
-        if (current.endedFirst() && cause == RejectionCause.DIRECTOR_RESET) {
-            // A Director that stops in order refuses health checks while it reads on. The probe shows whether it does.
-            return false;
-        }
-        current.abort(cause.directorFailed());
-        failOver(
-                current.endpoint(),
-                cause.directorFailed() ? "its health checks failed" : "it did not confirm before the end of its drain");
-        return true;
+        resend(pending);
+        advance();
+        return connected;
     }
 
     /// Spools, or gives up and counts, all that is not confirmed.
     void abort() {
+        recallAll();
+        long lost = spill == null ? queue.discard() : spill.rescue(queue);
+        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
+    }
+
+    /// Forgets, without counting them, the messages that are not confirmed, as the spool still has them.
+    void abandon() {
+        recallAll();
+        queue.forgetUndelivered();
+    }
+
+    private void recallAll() {
         if (connection != null) {
             connection.abort(false);
             connection = null;
         }
-        reportUnconfirmedWithoutResend();
-        long lost = spill == null ? queue.discard() : spill.rescue(queue);
-        endCheck();
-        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
+        reportUnconfirmedWithoutResend(withoutResend.take());
+        queue.resend(queue.takeUnconfirmed());
+        resend(closes.take(_ -> true));
         finishing = true;
     }
 
@@ -259,7 +262,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     private void step(long nowNanos) {
         if (endpoint != null && !callbacks.directors().isSelectable(endpoint)) {
-            leave(endpoint);
+            endpoint = null;
         }
         var current = connection;
         if (current == null) {
@@ -268,47 +271,53 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             boolean leaving = !current.endpoint().equals(endpoint)
                     || current.hasOutdatedAddress()
                     || spill != null && spill.overflows(queue, nowNanos);
-            if (!leaving && !staysEmpty) {
+            if (!leaving) {
                 write(current, nowNanos);
             }
-            if (current.isOpen() && (leaving || staysEmpty || isConfirmationDue(current, nowNanos))) {
-                boolean busy = history == History.NEW && queue.unconfirmedBytes() >= windowBytes();
-                current.requestConfirmation(busy ? Duration.ZERO : QUIET_TIME, nowNanos);
+            boolean due = leaving || isConfirmationDue(current, nowNanos);
+            // A busy Device does not wait for the answer. With `resend: off` the Director may never give one.
+            if (current.isOpen() && settings.resend() && (due || queue.unconfirmedBytes() >= windowBytes() / 2)) {
+                current.question(nowNanos);
             }
-        }
-    }
-
-    private void leave(EndpointHealth left) {
-        endpoint = null;
-        expireConfirmed(callbacks.nowNanos());
-        if (connection == null && UnreadLedger.isDead(left)) {
-            queue.resendWritten();
-        } else if (connection == null) {
-            queue.forgetConfirmed();
+            if (current.isOpen() && due) {
+                boolean busy = history == History.NEW && queue.unconfirmedBytes() >= windowBytes();
+                current.requestConfirmation(busy, nowNanos);
+            }
         }
     }
 
     private void connect(long nowNanos) {
         if (queue.waitingBytes() == 0
-                || spill != null && spill.divert(queue, failuresInARow >= IMMEDIATE_ATTEMPTS, finishing, nowNanos)
-                || nowNanos - nextAttemptNanos < 0) {
+                || spill != null && spill.divert(queue, failures.areRepeated(), finishing, nowNanos)
+                || closes.bytes() >= PENDING_WINDOWS_MAX * fullWindowBytes()
+                || failures.delayNext(nowNanos)) {
             return;
         }
-        if (queue.nextHistory() == History.SUSPECT && trial.pauses(nowNanos)) {
-            return;
+        var target = chooseTarget();
+        if (target != null && maySend(target, nowNanos)) {
+            var opening = new DirectorConnection(target, callbacks, observer.clock(), this);
+            closes.releaseSlots(target);
+            connection = opening;
+            history = queue.nextHistory();
+            opening.open();
         }
-        var target = endpoint == null ? callbacks.directors().pick(failedDirectors) : endpoint;
-        if (target == null) {
-            return;
-        }
-        if (endpoint == null) {
+    }
+
+    private @Nullable EndpointHealth chooseTarget() {
+        var target = endpoint == null ? callbacks.directors().pick(failures.directors) : endpoint;
+        target = target == null ? null : trial.target(target);
+        if (target != null && !target.equals(endpoint)) {
             moveTo(target);
         }
-        var opening = new DirectorConnection(target, callbacks, observer.clock(), this);
-        connection = opening;
-        history = queue.nextHistory();
-        staysEmpty = !trial.takeAnswer(target) && history == History.SUSPECT;
-        opening.open();
+        return target;
+    }
+
+    private boolean maySend(EndpointHealth target, long nowNanos) {
+        if (trial.awaitsOthers(target) && !(closes.isEmpty() && trial.makeWay(nowNanos))) {
+            return false;
+        }
+        callbacks.checkHold(target);
+        return target.hold().holds() || queue.nextHistory() != History.SUSPECT && !observer.replays();
     }
 
     /// Messages that are sent again have connections of their own, so that one which breaks Directors takes few
@@ -320,9 +329,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         onProbation = false;
         while (current.isWritable() && hasNext() && queue.unconfirmedBytes() < windowBytes()) {
             current.endpoint().director().countMessages(queue.nextNewMessages());
-            var messages = queue.takeNext();
+            var messages = queue.takeNext(history == History.SUSPECT && trial.hasTakenOthers(current.endpoint()));
             if (!settings.resend()) {
-                withoutResend.add(queue.forgetUnconfirmed(), messages.readableBytes());
+                withoutResend.add(queue.forget(queue.takeUnconfirmed()), messages.readableBytes());
             }
             lastDeliveryNanos = nowNanos;
             current.write(messages, nowNanos);
@@ -334,7 +343,11 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private long windowBytes() {
-        return history != History.NEW || callbacks.isMemoryShort()
+        return history == History.NEW ? fullWindowBytes() : Math.min(SMALL_WINDOW_BYTES, settings.windowBytes());
+    }
+
+    private long fullWindowBytes() {
+        return callbacks.isMemoryShort()
                 ? Math.min(SMALL_WINDOW_BYTES, settings.windowBytes())
                 : settings.windowBytes();
     }
@@ -353,124 +366,121 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     @Override
-    public void onConfirmed() {
-        var confirming = Objects.requireNonNull(connection);
-        if (staysEmpty) {
-            startTrial(confirming.endpoint());
-            return;
-        }
+    public void onClosed(InFlightSlot slot, HoldStatus.Close close) {
+        var closed = Objects.requireNonNull(connection);
         connection = null;
-        confirmedNanos = callbacks.nowNanos();
-        lastDeliveryNanos = confirmedNanos;
-        if (timeoutDoublings > 0 && confirming.idleNanos(confirmedNanos) < timeoutNanos() / 4) {
+        lastDeliveryNanos = callbacks.nowNanos();
+        if (timeoutDoublings > 0 && closed.idleNanos(lastDeliveryNanos) < timeoutNanos() / 4) {
             timeoutDoublings--;
         }
-        failuresInARow = 0;
-        failedDirectors.clear();
-        long notKept = withoutResend.take();
         onProbation = false;
-        if (confirming.endedFirst()) {
-            recordReceipt(confirming, notKept + queue.forgetUnconfirmed());
-        } else {
-            callbacks.unreadMessages().onReading(confirming.endpoint(), accounting);
-            recordConfirmation(confirming, confirming.idleNanos(confirmedNanos) >= ConfirmationCheck.LATE_NANOS);
-        }
-        observer.onConfirmed();
-        if (confirming.endedFirst() || !confirming.endpoint().equals(endpoint)) {
-            queue.forgetConfirmed();
-        }
-        advance();
-    }
-
-    private void startTrial(EndpointHealth running) {
-        connection = null;
-        onProbation = true;
-        trial.onAnswered(running);
-        advance();
-    }
-
-    /// A Director that ended its output first cannot say when it has read the rest, so its death looks like an orderly
-    /// stop. The messages are not sent again, but counted if it goes away.
-    private void recordReceipt(DirectorConnection received, long messages) {
-        if (received.isDirectorStopping()) {
-            accounting.count(Outcome.POSSIBLY_LOST, messages);
-            callbacks.onMessagesLost(messages, "their Director is stopping, and cannot confirm them; drain it first");
-        } else {
+        if (closed.endedFirst()) {
+            // It cannot say when it has read the rest. The messages are not sent again, but counted if it goes away.
+            long messages = withoutResend.take() + queue.forget(queue.takeUnconfirmed());
             callbacks
                     .unreadMessages()
-                    .addUntilReading(received.endpoint(), accounting, messages, settings.confirmTimeout());
+                    .addUntilReading(closed.endpoint(), accounting, messages, settings.confirmTimeout());
+            failures.clear();
+            slot.release(false);
+        } else if (closed.hasWritten()) {
+            closes.add(new PendingCloses.Entry(slot, close, queue.takeUnconfirmed(), withoutResend.take()));
+        } else {
+            slot.release(false);
         }
-    }
-
-    private void recordConfirmation(DirectorConnection confirming, boolean doubtful) {
-        if (check != null
-                && (doubtful || check.director().equals(confirming.endpoint().director()))) {
-            endCheck();
-        }
-        if (!doubtful) {
-            queue.confirm();
-        } else if (queue.doubt()) {
-            check = new ConfirmationCheck(confirming, callbacks, observer.clock(), this::onFalseConfirmation);
-            check.start();
-        }
-    }
-
-    private void endCheck() {
-        if (check != null) {
-            check.stop();
-            check = null;
-            queue.forgetDoubted();
-        }
-    }
-
-    private void onFalseConfirmation() {
-        queue.resendDoubted();
-        endCheck();
+        settleCloses();
+        observer.onClosed();
         advance();
+    }
+
+    private void settleCloses() {
+        if (closes.isEmpty()) {
+            return;
+        }
+        for (var confirmed : closes.takeConfirmed(fullWindowBytes())) {
+            failures.clear();
+            queue.forget(confirmed.batches());
+            confirmed.endpoint().recordSuccess();
+            confirmed.endpoint().hold().onTaken(confirmed.close().closedNanos());
+            confirmed.slot().release(false);
+            callbacks.unreadMessages().onReading(confirmed.endpoint(), accounting);
+        }
+        var refuted = closes.take(entry -> entry.verdict() == HoldStatus.Verdict.REFUTED);
+        if (!refuted.isEmpty()) {
+            onRefuted(refuted);
+        }
+    }
+
+    private void onRefuted(List<PendingCloses.Entry> refuted) {
+        var failed = refuted.getLast().endpoint();
+        var reason = "it closed the connection, and others that it was not asked to close";
+        var later = List.<PendingCloses.Entry>of();
+        if (connection == null || connection.endpoint().equals(failed)) {
+            // What was written since would overtake the refuted messages.
+            later = closes.take(entry -> entry.endpoint().equals(failed));
+            if (connection != null) {
+                connection.abort(false);
+            }
+            putBack(failed, reason);
+        }
+        resend(later);
+        for (var entry : refuted) {
+            entry.slot().release(true);
+            recordBrokenConnection(entry.endpoint(), entry.batches());
+        }
+        resend(refuted);
     }
 
     @Override
     public void onFailed(RejectionCause cause, String reason) {
-        var failed = Objects.requireNonNull(connection);
-        if (staysEmpty && failed.wasAskedToConfirm() && cause == RejectionCause.DIRECTOR_RESET) {
-            // Some servers always close with a reset. One that has died refuses the next connection.
-            startTrial(failed.endpoint());
-            return;
-        }
+        var failed = Objects.requireNonNull(connection).endpoint();
         if (cause == RejectionCause.DIRECTOR_RESET) {
-            callbacks.unreadMessages().onFailed(failed.endpoint());
-            callbacks.onMessagesLost(
-                    queue.recordBrokenConnection(),
-                    "one Director after the other closed its connection when it got them; check that they "
-                            + "expect this framing, size and source_address");
+            var written = queue.takeUnconfirmed();
+            recordBrokenConnection(failed, written);
+            queue.resend(written);
         }
-        if (cause == RejectionCause.DIRECTOR_TIMEOUT || !cause.directorFailed()) {
-            // Nothing says that the Director has died with what it has just confirmed.
-            queue.forgetConfirmed();
+        putBack(failed, reason);
+        if (cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
+            // Their verdict may come a moment later, when these messages would have overtaken them.
+            resend(closes.take(entry -> entry.endpoint().equals(failed)));
         }
-        onProbation = cause == RejectionCause.DIRECTOR_RESET || onProbation;
-        failOver(failed.endpoint(), reason);
+        advance();
+    }
+
+    private void recordBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
+        onProbation = true;
+        callbacks.unreadMessages().onFailed(failed);
+        trial.onBrokenConnection(failed, written);
     }
 
     private void failOver(EndpointHealth lost, String reason) {
+        putBack(lost, reason);
+        advance();
+    }
+
+    /// Leaves `lost`, and lets what was written to the connection wait for another Director.
+    private void putBack(EndpointHealth lost, String reason) {
         long nowNanos = callbacks.nowNanos();
-        if (Objects.requireNonNull(connection).hasWritten()) {
+        if (connection != null && connection.hasWritten()) {
             lastDeliveryNanos = nowNanos;
         }
         connection = null;
         endpoint = lost.equals(endpoint) ? null : endpoint;
-        failedDirectors.add(lost.director());
-        failuresInARow++;
-        int doublings = Math.min(failuresInARow - IMMEDIATE_ATTEMPTS, BACKOFF_DOUBLINGS_MAX);
-        nextAttemptNanos = doublings < 0 ? nowNanos : nowNanos + (BACKOFF_NANOS << doublings);
-        reportUnconfirmedWithoutResend();
-        queue.resendWritten();
+        failures.add(lost.director(), nowNanos);
+        reportUnconfirmedWithoutResend(withoutResend.take());
+        queue.resend(queue.takeUnconfirmed());
         observer.onDirectorFailed(lost.director(), reason);
-        advance();
     }
 
-    private void reportUnconfirmedWithoutResend() {
-        long messages = withoutResend.take();
+    /// @param entries the oldest first
+    private void resend(List<PendingCloses.Entry> entries) {
+        for (var entry : entries.reversed()) {
+            entry.slot().release(false);
+            reportUnconfirmedWithoutResend(entry.notKept());
+            queue.resend(entry.batches());
+        }
+    }
+
+    private void reportUnconfirmedWithoutResend(long messages) {
         accounting.count(Outcome.POSSIBLY_LOST, messages);
         callbacks.onMessagesLost(messages, "their Director has not confirmed them, and resend is off");
     }

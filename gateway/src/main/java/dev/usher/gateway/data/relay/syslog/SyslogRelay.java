@@ -302,6 +302,8 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             device.setReading(!paced.isPausing() && !isFull(forwarders.waitingBytes()) || isReadInAnyCase());
         } else if (forwarders.all.stream().allMatch(SyslogForwarder::isFinished)) {
             end();
+        } else if (forwarders.isIdle()) {
+            callbacks.onDelivered();
         }
     }
 
@@ -327,7 +329,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     @Override
-    public void onConfirmed() {
+    public void onClosed() {
         lastProgressNanos = clock.at(callbacks.nowNanos());
     }
 
@@ -391,7 +393,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
                 }
             }
             case CLOSED -> {
-                if (nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos() && !forwarders.isSpoolFull()) {
+                boolean overdue =
+                        nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos();
+                if (overdue && !forwarders.isSpoolFull() && !forwarders.isIdle()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
@@ -483,9 +487,6 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             ended = true;
             forwarders.abort();
             paced.place.leave();
-            if (spool != null) {
-                spool.place().leave();
-            }
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }
     }

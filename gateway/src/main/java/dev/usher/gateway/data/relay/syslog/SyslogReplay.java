@@ -18,6 +18,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,12 +28,11 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Replays a queue of syslog in rounds: it deals some megabytes out to [SyslogForwarder]s, and reads on when Directors
-/// have confirmed them all.
+/// have closed all their connections. A round is deleted when those closes have proved to be confirmations.
 ///
 /// Devices share one connection to each Director, unless the connection has to show their address or a line
 /// could be misread. Then the connections of one source follow each other, as they did when it sent.
@@ -41,7 +41,11 @@ public final class SyslogReplay implements QueueReplay {
     private static final int CONNECTIONS_MAX = 64;
     private static final int ROUND_SENDERS_MAX = 4096;
     private static final int ROUND_CHUNKS_MAX = 128;
-    private static final int DOUBTED_ROUNDS_MAX = 4;
+    private static final int PENDING_ROUNDS_MAX = 4096;
+
+    /// What forwarders may hold for pending verdicts, in rounds of the full size.
+    private static final int PENDING_FULL_ROUNDS_MAX = 3;
+
     private static final int SOURCES_MAX = 16_384;
 
     private final SpoolReader reader;
@@ -59,13 +63,12 @@ public final class SyslogReplay implements QueueReplay {
     /// It changes only between rounds, so that no source is sent to two Directors at once.
     private final Map<Source, EndpointHealth> endpoints = new HashMap<>();
 
-    /// Delivered rounds whose confirmation is in doubt, by their numbers.
-    private final TreeMap<Long, List<SpoolChunk.Receipt>> doubted = new TreeMap<>();
+    /// Delivered rounds of which forwarders may have to send messages again, the oldest first.
+    private final ArrayDeque<PendingRound> pending = new ArrayDeque<>();
 
     /// So many further chunks share no connections, as a message among them breaks Directors.
     private int isolatedChunks;
 
-    private long roundNumber;
     private long roundBytes;
     private boolean delivering;
 
@@ -80,6 +83,8 @@ public final class SyslogReplay implements QueueReplay {
 
         long roundBytes();
     }
+
+    private record PendingRound(long endNanos, List<SpoolChunk.Receipt> receipts) {}
 
     private record Source(DirectorSelector directors, IpAddress address) {}
 
@@ -107,7 +112,7 @@ public final class SyslogReplay implements QueueReplay {
         clock.tick(nowNanos);
         if (senders.values().stream().anyMatch(sender -> sender.mixed && sender.forwarder.queue.isLastAttempt())) {
             isolatedChunks = reader.chunks()
-                    + doubted.values().stream().mapToInt(List::size).sum();
+                    + pending.stream().mapToInt(each -> each.receipts.size()).sum();
             close();
         }
         if (senders.values().stream().anyMatch(sender -> !sender.directors.equals(reader.route(sender.origin)))) {
@@ -148,7 +153,9 @@ public final class SyslogReplay implements QueueReplay {
         return roundBytes < environment.roundBytes()
                 && reader.chunks() < ROUND_CHUNKS_MAX
                 && senders.size() < ROUND_SENDERS_MAX
-                && doubted.size() < DOUBTED_ROUNDS_MAX;
+                && pending.size() < PENDING_ROUNDS_MAX
+                && forwarders().mapToLong(SyslogForwarder::pendingBytes).sum()
+                        < PENDING_FULL_ROUNDS_MAX * environment.roundBytes();
     }
 
     /// Returns false if the batch has no Director.
@@ -196,8 +203,8 @@ public final class SyslogReplay implements QueueReplay {
                 break;
             }
             var line = entry.getValue();
-            while (!line.isEmpty() && line.getFirst().forwarder.isIdle()) {
-                line.removeFirst().oldestRound = roundNumber;
+            while (!line.isEmpty() && line.getFirst().forwarder.letsOthersPass()) {
+                line.removeFirst();
             }
             if (line.isEmpty()) {
                 lines.remove();
@@ -211,7 +218,7 @@ public final class SyslogReplay implements QueueReplay {
         if (!delivering) {
             var receipts = reader.takeReceipts();
             reader.queue.markDelivered(receipts);
-            doubted.put(roundNumber++, receipts);
+            pending.add(new PendingRound(environment.nowNanos(), receipts));
             isolatedChunks = Math.max(0, isolatedChunks - receipts.size());
             roundBytes = 0;
             reader.wake();
@@ -220,18 +227,19 @@ public final class SyslogReplay implements QueueReplay {
     }
 
     private void confirmRounds() {
-        senders.values().stream()
-                .map(sender -> sender.forwarder)
-                .filter(SyslogForwarder::isFinished)
-                .forEach(SyslogForwarder::abort);
+        forwarders().filter(SyslogForwarder::isFinished).forEach(SyslogForwarder::abort);
         senders.values().removeIf(sender -> sender.forwarder.isFinished());
-        long oldest = senders.values().stream()
-                .mapToLong(sender -> sender.oldestRound)
-                .min()
-                .orElse(roundNumber);
-        var confirmed = doubted.headMap(oldest);
-        confirmed.values().forEach(reader.queue::confirm);
-        confirmed.clear();
+        long earliestNanos = environment.nowNanos() + 1;
+        for (var sender : senders.values()) {
+            earliestNanos = sender.forwarder.earliestArrival(earliestNanos);
+        }
+        while (!pending.isEmpty() && pending.getFirst().endNanos - earliestNanos < 0) {
+            reader.queue.confirm(pending.removeFirst().receipts);
+        }
+    }
+
+    private Stream<SyslogForwarder> forwarders() {
+        return senders.values().stream().map(sender -> sender.forwarder);
     }
 
     @Override
@@ -241,31 +249,25 @@ public final class SyslogReplay implements QueueReplay {
 
     @Override
     public boolean isIdle() {
-        return senders.isEmpty() && doubted.isEmpty();
+        return senders.isEmpty() && pending.isEmpty();
     }
 
     @Override
     public void close() {
-        for (var sender : senders.values()) {
-            sender.forwarder.queue.forgetUndelivered();
-            sender.forwarder.abort();
-        }
+        forwarders().forEach(SyslogForwarder::abandon);
         senders.clear();
         round.clear();
-        doubted.clear();
+        pending.clear();
         roundBytes = 0;
         delivering = false;
         reader.rewind();
     }
 
-    /// A forwarder, for as long as it has messages or doubts their confirmation.
+    /// A forwarder, for as long as it has messages or waits for their verdict.
     private final class Sender implements SyslogForwarder.Observer {
         private final SpoolOrigin origin;
         private final DirectorSelector directors;
         private final SyslogForwarder forwarder;
-
-        /// The first round of which it may have to send messages again.
-        private long oldestRound = roundNumber;
 
         private boolean started;
 
@@ -295,12 +297,12 @@ public final class SyslogReplay implements QueueReplay {
         }
 
         @Override
-        public boolean blocksOthers() {
+        public boolean replays() {
             return true;
         }
 
         @Override
-        public void onConfirmed() {
+        public void onClosed() {
             reader.eventLoop.execute(SyslogReplay.this::advance);
         }
     }

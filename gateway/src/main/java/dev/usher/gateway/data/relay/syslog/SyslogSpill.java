@@ -107,14 +107,11 @@ final class SyslogSpill {
         return true;
     }
 
-    /// Spools all that is not confirmed, even beyond the spool's size, as it would be lost otherwise.
+    /// Spools all that waits, even beyond the spool's size, as it would be lost otherwise.
     ///
     /// @return how many messages are lost, as the disk fails
     long rescue(MessageQueue messages) {
         endTurn();
-        messages.forgetConfirmed();
-        messages.resendWritten();
-        messages.resendDoubted();
         while (messages.waitingBytes() > 0 && queue().isWritable()) {
             append(messages, queue());
         }

@@ -55,6 +55,10 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
     /// Whether so much is held that a little more would have the connections and requests of others rejected.
     boolean isMemoryExhausted();
 
+    /// Gives up the connection's place in the listener's limits and in the order of its source, as it has ended and
+    /// nothing waits for a Director. Further calls have no effect.
+    void onDelivered();
+
     /// Called last. The callee closes the Device's connection if it is still open.
     ///
     /// @param cause null if it ended in order

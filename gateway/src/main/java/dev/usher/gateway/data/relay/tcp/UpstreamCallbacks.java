@@ -25,11 +25,18 @@ public interface UpstreamCallbacks {
     /// @param done gets null once `peer` can be used, or why it cannot; for syslog, silence is `DIRECTOR_TIMEOUT`
     void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
 
+    /// Keeps [EndpointHealth#hold] up to date. To be called before each connection, and with each periodic run while
+    /// verdicts are needed.
+    void checkHold(EndpointHealth endpoint);
+
     /// Records a failure of `endpoint` that nothing in the Device's data can have caused.
     void onDirectorFailure(EndpointHealth endpoint, String reason);
 
     /// Logs that `endpoint` has neither read nor confirmed its messages in time.
     void onDirectorStalled(EndpointHealth endpoint);
+
+    /// Logs that messages are held back, as connections to `endpoint` keep breaking with them.
+    void onMessagesSuspect(EndpointHealth endpoint);
 
     /// Logs that `count` messages, if any, may have reached no Director.
     void onMessagesLost(long count, String reason);

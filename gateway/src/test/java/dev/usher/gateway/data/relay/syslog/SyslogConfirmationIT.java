@@ -57,69 +57,6 @@ class SyslogConfirmationIT {
     }
 
     @Test
-    void aDirectorThatStopsInOrderFailsItsChecksAndStillReadsItsBacklog() throws IOException {
-        time.setSpeed(4);
-        var backlog = ("x".repeat(999) + "\n").repeat(200);
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, backlog);
-            var connection = first.accept();
-            await("all are written", () -> gateway.messages(Outcome.RELAYED) == 200);
-            first.stopListening();
-            connection.shutdownOutput();
-            letEventLoopRun(gateway, 200);
-            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
-
-            assertThat(readToEnd(connection)).isEqualTo(backlog);
-            first.kill();
-            write(device, "next\n");
-            device.shutdownOutput();
-
-            assertThat(second.readNextConnection()).isEqualTo("next\n");
-            assertNothingFailed(gateway);
-            await("all count, as a death would look the same", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 200);
-        }
-    }
-
-    @Test
-    void aProxyThatPassesOnTheDeathOfItsDirectorHasNotConfirmed() throws IOException {
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, "a\n");
-            var proxied = first.accept();
-            expect(proxied, "a\n");
-
-            time.setSpeed(0);
-            proxied.shutdownOutput();
-            first.accept().shutdownOutput();
-            resumeAfterFailure(gateway);
-            device.shutdownOutput();
-
-            assertThat(second.readNextConnection()).isEqualTo("a\n");
-        }
-    }
-
-    @Test
-    void aDirectorThatEndsItsOutputAndSoonDiesWithUnreadMessagesHasNotConfirmed() throws IOException {
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, "a\nb\n");
-            var connection = first.accept();
-            expect(connection, "a\n");
-            time.setSpeed(0);
-            first.stopListening();
-            connection.shutdownOutput();
-            await("the check is refused", () -> !gateway.ejected().isEmpty());
-
-            first.kill();
-            resumeAfterFailure(gateway);
-
-            assertThat(second.readNextConnection()).isEqualTo("a\nb\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
-        }
-    }
-
-    @Test
     void whatADirectorCouldNotConfirmIsCountedIfItDiesLater() throws IOException {
         time.setSpeed(4);
         try (var gateway = gateway("");
@@ -128,9 +65,7 @@ class SyslogConfirmationIT {
             var connection = first.accept();
             expect(connection, "a\n");
             connection.shutdownOutput();
-            assertThat(first.accept().getInputStream().read())
-                    .as("the end of the check")
-                    .isNegative();
+            await("the gateway has left it", () -> gateway.ledger().waiting() == 0);
             device.shutdownOutput();
             assertNothingFailed(gateway);
 
@@ -150,7 +85,7 @@ class SyslogConfirmationIT {
             var connection = first.accept();
             expect(connection, "a\n");
             connection.shutdownOutput();
-            assertThat(readToEnd(first.accept())).as("the check").isEmpty();
+            await("the gateway has left it", () -> gateway.ledger().waiting() == 0);
             write(device, confirmsLater ? "c\n" : "");
             device.shutdownOutput();
             if (confirmsLater) {
@@ -219,33 +154,6 @@ class SyslogConfirmationIT {
             assertThat(second.readNextConnection()).isEqualTo("b\n");
             assertNothingFailed(gateway);
         }
-    }
-
-    @Test
-    void aConfirmationThatIsStillInDoubtAtTheEndIsCounted() throws IOException {
-        time.setSpeed(0);
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, "a\nb\n");
-            device.shutdownOutput();
-            try (var late = first.accept()) {
-                assertThat(readToEnd(late)).isEqualTo("a\nb\n");
-                time.skip(Duration.ofSeconds(1));
-            }
-
-            try (var _ = first.accept()) {
-                gateway.dataPlane().cutAll().join();
-            }
-
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(2);
-        }
-    }
-
-    private void resumeAfterFailure(TestGateway gateway) {
-        await(
-                "the connection has failed",
-                () -> gateway.directorState("director-1").failures() > 0);
-        time.setSpeed(4);
     }
 
     /// Returns after `millis`, when the event loop has handled all that happened before.

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class SyslogFailoverIT {
     private final SocketDirector first = new SocketDirector("director-1");
     private final SocketDirector second = new SocketDirector("director-2");
+    private final ScaledTicker time = new ScaledTicker(1);
 
     @AfterEach
     void closeDirectors() {
@@ -162,23 +163,6 @@ class SyslogFailoverIT {
         }
     }
 
-    /// It ends its output before it closes, as syslog-ng does, and its health checks have not failed yet.
-    @Test
-    void aStalledDirectorThatIsStoppedHasNotConfirmed() throws IOException {
-        try (var gateway = gateway("").start();
-                var device = connect(gateway.port())) {
-            var stalled = unreadAt(first, device, "a\n");
-            device.shutdownOutput();
-            assertThat(readToEnd(device)).isEmpty();
-            ConnectionFaults.pause(Duration.ofMillis(500));
-
-            stalled.shutdownOutput();
-            first.kill();
-
-            assertThat(second.readNextConnection()).isEqualTo("a\n");
-        }
-    }
-
     @Test
     void aSlowDirectorThatStaysUpHasConfirmed() throws IOException {
         try (var gateway = gateway("").start();
@@ -254,13 +238,19 @@ class SyslogFailoverIT {
             write(device, "a\n");
             breakWith("a\n");
             breakWith("a\n");
-            var hanging = first.accept();
-            assertThat(readToEnd(hanging))
-                    .as("what a Director gets before it has shown that it runs")
-                    .isEmpty();
+            breakWith("a\n");
+            await("three have failed", () -> gateway.directorState("director-1").failures() == 3);
+            gateway.awaitReauthorised();
+            time.skip(Duration.ofSeconds(30));
+            expect(first.accept(), "a\n");
 
             first.kill();
             gateway.setHealth("director-2", DirectorHealth.UP);
+            await(
+                    "that has failed too",
+                    () -> gateway.directorState("director-1").failures() == 4);
+            gateway.awaitReauthorised();
+            time.skip(Duration.ofSeconds(30));
 
             assertThat(second.readNextConnection()).isEqualTo("a\n");
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
@@ -274,24 +264,20 @@ class SyslogFailoverIT {
             write(device, "poison\n");
             breakWith("poison\n");
             breakWith("poison\n");
+            breakWith("poison\n");
             write(device, "harmless\n");
-            for (boolean closesWithReset : List.of(false, true)) {
-                try (var empty = first.accept()) {
-                    assertThat(readToEnd(empty)).isEmpty();
-                    empty.setSoLinger(closesWithReset, 0);
-                }
-                breakWith("poison\n");
-            }
+            assertThat(first.readNextConnection()).isEqualTo("harmless\n");
+            breakWith("poison\n");
 
-            assertThat(finish(device, "", first)).isEqualTo("harmless\n");
+            assertThat(finish(device, "next\n", first)).isEqualTo("next\n");
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
             assertThat(gateway.ejected()).isEmpty();
         }
     }
 
-    /// With the second Director down, and short pauses.
+    /// With the second Director down.
     private TestGateway alone() {
-        var gateway = gateway("").ticker(new ScaledTicker(8)).start();
+        var gateway = gateway("").ticker(time).start();
         gateway.setHealth("director-2", DirectorHealth.DOWN);
         return gateway;
     }

@@ -1,0 +1,53 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import dev.usher.gateway.data.relay.syslog.HoldCheck;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a [HoldCheck] what it needs of the gateway. *Confined to one event loop.*
+///
+/// @param directors not that of a connection, which a reload may route elsewhere
+/// @param lastConnector for closes that are pending when the endpoint is removed
+record HoldCheckEnvironment(
+        DirectorDialer dialer,
+        EndpointHealth endpoint,
+        ServiceDirectorSelector directors,
+        UpstreamEndpoint lastConnector)
+        implements HoldCheck.Environment {
+    @Override
+    public long nowNanos() {
+        return dialer.listener().ticker.nanos();
+    }
+
+    @Override
+    public Timers timers() {
+        return Timers.on(dialer.state().eventLoop);
+    }
+
+    @Override
+    public void connect(TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
+        // From the gateway's own address, as the way back to one Device may be broken.
+        dialer.connect(
+                endpoint, Objects.requireNonNullElse(directors.connector(endpoint), lastConnector), null, peer, done);
+    }
+
+    @Override
+    public void eject(String reason) {
+        dialer.state()
+                .clusters
+                .recordConnectFailure(endpoint, new ConnectFailure(RejectionCause.DIRECTOR_RESET, reason));
+    }
+
+    @Override
+    public boolean isObsolete() {
+        return dialer.listener().isClosed() || directors.connector(endpoint) == null;
+    }
+}

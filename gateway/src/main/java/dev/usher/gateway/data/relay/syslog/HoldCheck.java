@@ -1,0 +1,272 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import dev.usher.gateway.data.state.HoldStatus;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps an empty connection open to one endpoint without a gap, and reports to its [HoldStatus].
+///
+/// It works in rounds. A round opens the *candidate*, and then a second connection, the *question*, whose output it
+/// ends
+/// at once. A proxy without a collector gives up the older connection first, however long it retries. So if the
+/// question
+/// is closed and the candidate then stays open, a collector is there. The candidate has been held, and is closed once
+/// that of the next round is open. No connection gets old enough for an idle timeout. *Confined to one event loop.*
+public final class HoldCheck {
+    private static final Duration PERIOD = Duration.ofMillis(100);
+
+    /// How long the candidate must outlive the question. HAProxy with `abortonclose` closes the question at once and
+    /// retries for 3 s, and idle timeouts of collectors begin at 5 s.
+    private static final long HOLD_NANOS = Duration.ofMillis(3500).toNanos();
+
+    /// Just below the shortest time after which Vector can be told to end its output.
+    private static final long LEAVE_NANOS_MIN = Duration.ofMillis(800).toNanos();
+
+    /// The least time to wait for the question's close. HAProxy tries for 20 s to reach a machine that is gone.
+    private static final long PATIENCE_NANOS_MIN = Duration.ofSeconds(25).toNanos();
+
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// The check goes on for this long after its last use, so that the next messages need not wait for a round.
+    private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final HoldStatus status;
+    private final Environment environment;
+    private final TimeoutClock clock;
+
+    /// With `resend: off` a Director need not close connections.
+    private final boolean mustClose;
+
+    private final long patienceNanos;
+    private long holdNanos = HOLD_NANOS;
+    private @Nullable EmptyConnection held;
+    private @Nullable EmptyConnection candidate;
+    private @Nullable EmptyConnection question;
+
+    private @Nullable Probed probed;
+    private Step step = Step.WAITING;
+
+    /// By the [TimeoutClock].
+    private long stepNanos;
+
+    private long waitNanos;
+    private long lastTickNanos;
+    private Timers.@Nullable ScheduledTask ticks;
+
+    private enum Step {
+        WAITING,
+        OPENING,
+        ASKING,
+        /// The question could not be opened.
+        ASKING_LATER,
+        HOLDING
+    }
+
+    /// A candidate whose Director has ended its output at that age, and may read on.
+    private record Probed(EmptyConnection connection, long ageNanos, long sinceNanos) {}
+
+    /// What the check needs of the gateway.
+    public interface Environment {
+        long nowNanos();
+
+        Timers timers();
+
+        /// Opens a connection as for messages, and records its failure against the endpoint.
+        void connect(TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
+
+        /// Takes the endpoint out of rotation.
+        void eject(String reason);
+
+        /// Whether the endpoint or the listener is gone.
+        boolean isObsolete();
+    }
+
+    public HoldCheck(HoldStatus status, SyslogSettings settings, Environment environment) {
+        this.status = status;
+        this.environment = environment;
+        this.lastTickNanos = environment.nowNanos();
+        this.clock = new TimeoutClock(lastTickNanos);
+        this.mustClose = settings.resend();
+        this.patienceNanos = Math.max(
+                PATIENCE_NANOS_MIN, mustClose ? settings.confirmTimeout().toNanos() : 0);
+    }
+
+    public void start() {
+        ticks = environment.timers().every(PERIOD, this::tick);
+        beginRound();
+    }
+
+    private void tick() {
+        long nowNanos = environment.nowNanos();
+        clock.tick(nowNanos);
+        if (!isNeeded(environment.isObsolete() ? RETRY_NANOS : LINGER_NANOS)) {
+            stop();
+            return;
+        }
+        if (held == null && candidate == null) {
+            status.onBroken(nowNanos);
+        } else {
+            // Not this run's time: after a pause of the gateway, the end of a connection may not have been read yet.
+            status.onSeen(lastTickNanos);
+        }
+        lastTickNanos = nowNanos;
+        if (probed != null && nowNanos - probed.sinceNanos >= 2 * PERIOD.toNanos()) {
+            onProbed(probed);
+        }
+        long elapsedNanos = clock.at(nowNanos) - stepNanos;
+        switch (step) {
+            case WAITING -> runIf(elapsedNanos >= waitNanos, this::beginRound);
+            case OPENING -> runIf(candidate != null && candidate.staysOpen(), this::ask);
+            case ASKING -> runIf(elapsedNanos >= patienceNanos, this::onUnanswered);
+            case ASKING_LATER -> runIf(elapsedNanos >= RETRY_NANOS, this::ask);
+            case HOLDING -> runIf(elapsedNanos >= holdNanos, this::onHeld);
+        }
+    }
+
+    private static void runIf(boolean due, Runnable action) {
+        if (due) {
+            action.run();
+        }
+    }
+
+    private boolean isNeeded(long sinceUseNanos) {
+        return status.unwantedNanos(environment.nowNanos()) < sinceUseNanos
+                || status.isFailing() && !environment.isObsolete();
+    }
+
+    private void enter(Step next) {
+        step = next;
+        stepNanos = clock.at(environment.nowNanos());
+    }
+
+    private void beginRound() {
+        enter(Step.OPENING);
+        candidate = new EmptyConnection(environment.nowNanos(), false, this::onEnded);
+        candidate.open(environment::connect);
+    }
+
+    private void ask() {
+        close(held);
+        held = null;
+        enter(Step.ASKING);
+        question = new EmptyConnection(environment.nowNanos(), true, this::onAnswered);
+        question.open(environment::connect);
+    }
+
+    /// A reset is an answer too: some servers always close with one, and so does a server at its connection limit.
+    private void onAnswered(EmptyConnection answered) {
+        answered.close();
+        question = null;
+        if (answered.failure() == null) {
+            status.onAnswered(answered.openedNanos);
+            enter(Step.HOLDING);
+        } else {
+            enter(Step.ASKING_LATER);
+        }
+    }
+
+    private void onUnanswered() {
+        if (mustClose) {
+            breakOff();
+            fail("it did not close an empty connection within messages.confirm_timeout (expected: a collector that"
+                    + " reads to the end and closes; if it never closes, set resend: off)");
+        } else {
+            close(question);
+            question = null;
+            enter(Step.HOLDING);
+        }
+    }
+
+    private void onHeld() {
+        held = Objects.requireNonNull(candidate);
+        status.onHeld(held.openedNanos);
+        beginRound();
+    }
+
+    private void onEnded(EmptyConnection ended) {
+        long nowNanos = environment.nowNanos();
+        boolean accepted = ended.failure() == null;
+        if (held != null && ended.equals(candidate) && (!accepted || status.isBusy(nowNanos))) {
+            // The Director is paused or at its connection limit, and holds what it has.
+            ended.close();
+            candidate = null;
+            beginRoundAfter(holdNanos);
+            return;
+        }
+        boolean young = !status.holds() || held != null && ended.equals(candidate);
+        long ageNanos = nowNanos - ended.openedNanos;
+        boolean mayReadOn = young && step == Step.HOLDING && ageNanos >= LEAVE_NANOS_MIN && ended.probe();
+        candidate = mayReadOn ? null : candidate;
+        breakOff();
+        probed = mayReadOn ? new Probed(ended, ageNanos, nowNanos) : null;
+        if (!accepted || !isNeeded(RETRY_NANOS)) {
+            stop();
+        } else if (young && !mayReadOn) {
+            failAfter(ageNanos);
+        } else {
+            beginRound();
+        }
+    }
+
+    /// A Director that ends its output and reads on asks its senders to leave, so the rounds have to be shorter.
+    private void onProbed(Probed last) {
+        if (last.connection.isHalfOpen()) {
+            holdNanos = Math.min(holdNanos, last.ageNanos / 3);
+            last.connection.close();
+            probed = null;
+        } else {
+            breakOff();
+            failAfter(last.ageNanos);
+        }
+    }
+
+    private void failAfter(long ageNanos) {
+        fail(String.format(
+                Locale.ROOT,
+                "it closed an empty connection after %.1f s (expected: that it stays open; if it is a proxy, its"
+                        + " collector is down)",
+                ageNanos / 1e9));
+    }
+
+    private void fail(String detail) {
+        status.onFailing();
+        environment.eject("cannot hold a connection: " + detail);
+        beginRoundAfter(RETRY_NANOS);
+    }
+
+    private void beginRoundAfter(long nanos) {
+        enter(Step.WAITING);
+        waitNanos = nanos;
+    }
+
+    private void breakOff() {
+        status.onBroken(environment.nowNanos());
+        close(held);
+        close(candidate);
+        close(question);
+        close(probed == null ? null : probed.connection);
+        held = null;
+        candidate = null;
+        question = null;
+        probed = null;
+    }
+
+    private void stop() {
+        breakOff();
+        Objects.requireNonNull(ticks).cancel();
+        status.onCheckEnded(environment.nowNanos());
+    }
+
+    private static void close(@Nullable EmptyConnection connection) {
+        if (connection != null) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.usher.gateway.data.state;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Whether an endpoint that gets syslog holds an empty connection, and so whether its closes confirm messages.
+///
+/// A syslog server closes a connection when it has read the end. But a proxy also closes one when its collector dies or
+/// cannot be reached, and so does a server that is being stopped. All of those end an empty connection too. So **a
+/// close
+/// is a confirmation only if the endpoint has held an empty connection from before the closed one was opened until
+/// after
+/// the close.** One event loop keeps such connections open and reports here. *Thread-safe:* one monitor.
+public final class HoldStatus {
+    /// How long the empty connection must outlive a close. An endpoint that fails ends all connections within this
+    /// time.
+    public static final long OUTLIVE_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// How long an endpoint counts as crowded.
+    private static final long CROWDED_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private boolean checked;
+    private boolean trusted;
+    private boolean failing;
+    private long wantedNanos;
+    private long seenNanos;
+
+    /// When the latest empty connection that was held for its whole time had been opened; null if none since a break.
+    private @Nullable Long heldNanos;
+
+    private @Nullable Long brokenNanos;
+    private @Nullable Long answeredNanos;
+    private @Nullable Long endedUnaskedNanos;
+    private @Nullable Long takenNanos;
+    private @Nullable Long busyNanos;
+
+    /// What a close says about the messages of its connection.
+    public enum Verdict {
+        CONFIRMED,
+        REFUTED,
+        PENDING
+    }
+
+    /// The times of a connection that the endpoint has closed in order.
+    ///
+    /// @param askedNanos when the gateway ended its output
+    /// @param hasty whether that was so soon that the endpoint may not have rejected the connection yet
+    public record Close(long openedNanos, long askedNanos, long closedNanos, boolean hasty) {}
+
+    public synchronized Verdict judge(Close close) {
+        if (trusted) {
+            return Verdict.CONFIRMED;
+        }
+        // A late close may be the timeout of a proxy whose collector hangs, and the empty connection may be younger.
+        boolean late = close.closedNanos - close.askedNanos >= OUTLIVE_NANOS;
+        boolean likeOthers = (late || close.hasty) && isAtOrAfter(endedUnaskedNanos, close.askedNanos - OUTLIVE_NANOS);
+        if (likeOthers || isAtOrAfter(brokenNanos, close.openedNanos)) {
+            return Verdict.REFUTED;
+        }
+        boolean held = late ? isAtOrAfter(heldNanos, close.askedNanos) : heldNanos != null;
+        return held && seenNanos - close.closedNanos >= OUTLIVE_NANOS ? Verdict.CONFIRMED : Verdict.PENDING;
+    }
+
+    /// Whether an empty connection was held for its whole time, and none has broken since.
+    public synchronized boolean holds() {
+        return trusted || heldNanos != null;
+    }
+
+    /// Whether the endpoint accepts connections and does not hold them. It stays ejected meanwhile.
+    public synchronized boolean isFailing() {
+        return failing;
+    }
+
+    /// Notes that verdicts are needed.
+    ///
+    /// @return whether the caller has to start the check, as none runs
+    public synchronized boolean want(long nowNanos) {
+        boolean start = !checked;
+        wantedNanos = nowNanos;
+        checked = true;
+        return start;
+    }
+
+    public synchronized long unwantedNanos(long nowNanos) {
+        return nowNanos - wantedNanos;
+    }
+
+    /// Takes every close for a confirmation, in a data plane that checks no health.
+    public synchronized void trust() {
+        trusted = true;
+    }
+
+    public synchronized boolean isTrusted() {
+        return trusted;
+    }
+
+    /// Notes that an empty connection was open at `nanos`.
+    public synchronized void onSeen(long nanos) {
+        seenNanos = nanos;
+    }
+
+    /// Notes that the empty connection which was opened at `openedNanos` has been held for its whole time.
+    public synchronized void onHeld(long openedNanos) {
+        heldNanos = openedNanos;
+        failing = false;
+    }
+
+    /// Notes that the endpoint has closed a connection that was opened at `openedNanos` and ended at once.
+    public synchronized void onAnswered(long openedNanos) {
+        if (!isAtOrAfter(answeredNanos, openedNanos)) {
+            answeredNanos = openedNanos;
+        }
+    }
+
+    /// Whether the endpoint has done that with a connection younger than `nanos`. A server takes connections in order,
+    /// and a proxy gives them up in order, so an older one that is still open has then reached a collector.
+    public synchronized boolean hasAnsweredSince(long nanos) {
+        return trusted || isAtOrAfter(answeredNanos, nanos);
+    }
+
+    /// Notes that an empty connection has ended, or could not be opened.
+    public synchronized void onBroken(long nowNanos) {
+        brokenNanos = nowNanos;
+        heldNanos = null;
+    }
+
+    public synchronized void onFailing() {
+        failing = true;
+    }
+
+    /// Notes that the check has ended, so that the next [#want] starts another.
+    public synchronized void onCheckEnded(long nowNanos) {
+        onBroken(nowNanos);
+        failing = false;
+        checked = false;
+    }
+
+    /// Notes that the endpoint has taken messages, and closed their connection in order without being asked to. A proxy
+    /// does so when its collector rejects a connection, and may have done the same to those that were asked just then.
+    public synchronized void onEndedUnasked(long nowNanos) {
+        endedUnaskedNanos = nowNanos;
+    }
+
+    /// Whether that has happened lately, so that a connection should stay open for [#OUTLIVE_NANOS] before it is asked.
+    public synchronized boolean isCrowded(long nowNanos) {
+        return isAtOrAfter(endedUnaskedNanos, nowNanos - CROWDED_NANOS);
+    }
+
+    /// Notes that a connection with messages is open, and has been since `openedNanos`.
+    public synchronized void onBusy(long openedNanos, long nowNanos) {
+        if (nowNanos - openedNanos >= OUTLIVE_NANOS) {
+            busyNanos = nowNanos;
+        }
+    }
+
+    /// Whether the endpoint holds connections with messages now.
+    public synchronized boolean isBusy(long nowNanos) {
+        return isAtOrAfter(busyNanos, nowNanos - OUTLIVE_NANOS);
+    }
+
+    /// Notes that the close at `closedNanos` has confirmed messages.
+    public synchronized void onTaken(long closedNanos) {
+        if (!isAtOrAfter(takenNanos, closedNanos)) {
+            takenNanos = closedNanos;
+        }
+    }
+
+    public synchronized boolean hasTakenSince(long nanos) {
+        return isAtOrAfter(takenNanos, nanos + 1);
+    }
+
+    private static boolean isAtOrAfter(@Nullable Long nanos, long otherNanos) {
+        return nanos != null && nanos - otherNanos >= 0;
+    }
+}
