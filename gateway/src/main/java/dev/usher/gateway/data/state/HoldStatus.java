@@ -136,7 +136,7 @@ public final class HoldStatus {
     }
 
     /// Notes that the endpoint has taken messages, and closed their connection in order without being asked to. A proxy
-    /// does so when its collector rejects a connection, and may have done the same to those that were asked just then.
+    /// does so when its collector rejects a connection, and may have done the same to those asked just then.
     public synchronized void onEndedUnasked(long nowNanos) {
         endedUnaskedNanos = nowNanos;
     }

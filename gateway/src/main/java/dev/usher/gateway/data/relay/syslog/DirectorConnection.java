@@ -221,7 +221,7 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     /// Half-closes it after the answer to any question, so that the Director confirms what was written.
     ///
-    /// @param fullWindow whether it has had more than a proxy takes without its collector, and so needs no quiet time
+    /// @param fullWindow whether it has had more than a proxy takes without its collector
     void requestConfirmation(boolean fullWindow, long nowNanos) {
         state = State.QUESTIONED;
         hasFullWindow = fullWindow;
