@@ -22,6 +22,7 @@ public final class HoldStatus {
     private boolean checked;
     private boolean trusted;
     private boolean failing;
+    private boolean recovering;
     private long wantedNanos;
     private long seenNanos;
 
@@ -102,6 +103,7 @@ public final class HoldStatus {
     /// Notes that the empty connection which was opened at `openedNanos` has been held for its whole time.
     public synchronized void onHeld(long openedNanos) {
         heldNanos = openedNanos;
+        recovering = false;
         failing = false;
     }
 
@@ -118,10 +120,16 @@ public final class HoldStatus {
         return trusted || isAtOrAfter(answeredNanos, nanos);
     }
 
+    /// Whether a connection may still wait for a proxy's next retry, although the collector is back and answers others.
+    public synchronized boolean mayRetry(long openedNanos) {
+        return recovering && !isAtOrAfter(brokenNanos, openedNanos);
+    }
+
     /// Notes that an empty connection has ended, or could not be opened.
     public synchronized void onBroken(long nowNanos) {
         brokenNanos = nowNanos;
         heldNanos = null;
+        recovering = true;
     }
 
     public synchronized void onFailing() {
@@ -132,6 +140,7 @@ public final class HoldStatus {
     public synchronized void onCheckEnded(long nowNanos) {
         onBroken(nowNanos);
         failing = false;
+        recovering = false;
         checked = false;
     }
 

@@ -73,7 +73,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     private enum State {
         CONNECTING,
         OPEN,
-        /// Nothing more is written, and the question is not answered yet.
+        /// Nothing more is written, and it is not yet known to have reached a collector.
         QUESTIONED,
         /// Nothing more is written; it is about to be half-closed.
         QUIET,
@@ -154,10 +154,11 @@ final class DirectorConnection implements TcpPeer.Listener {
         callbacks.checkHold(endpoint());
         if (isOpen() && hasWritten) {
             endpoint().hold().onBusy(openedNanos, nowNanos);
-            if (reachedNanos == null && endpoint().hold().hasAnsweredSince(connectedNanos)) {
+            if (reachedNanos == null && !mayRetry() && endpoint().hold().hasAnsweredSince(connectedNanos)) {
                 reachedNanos = nowNanos;
             }
         }
+        endOutputIfReached();
     }
 
     /// Whether all was handed to the kernel a while ago, and the Director has not closed the connection.
@@ -207,9 +208,7 @@ final class DirectorConnection implements TcpPeer.Listener {
         if (answered.failure() == null) {
             endpoint().hold().onAnswered(answered.openedNanos);
         }
-        if (state == State.QUESTIONED) {
-            endOutputSoon();
-        }
+        endOutputIfReached();
     }
 
     private void closeQuestion() {
@@ -226,12 +225,17 @@ final class DirectorConnection implements TcpPeer.Listener {
         state = State.QUESTIONED;
         hasFullWindow = fullWindow;
         lastProgressNanos = clock.at(nowNanos);
-        if (question == null) {
-            endOutputSoon();
-        }
+        endOutputIfReached();
     }
 
-    private void endOutputSoon() {
+    private boolean mayRetry() {
+        return endpoint().hold().mayRetry(openedNanos);
+    }
+
+    private void endOutputIfReached() {
+        if (state != State.QUESTIONED || question != null || !hasFullWindow && mayRetry()) {
+            return;
+        }
         state = State.QUIET;
         boolean crowded = endpoint().hold().isCrowded(callbacks.nowNanos());
         hasty = !hasFullWindow && !crowded;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.data.relay.syslog.ChangingDirector.Service;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -236,6 +238,33 @@ class SyslogHoldIT {
             });
 
             write(device, "a\n");
+
+            await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
+            assertThat(first.lines).containsExactly("<13>1", "a");
+        }
+    }
+
+    /// While the proxy waits for its next retry, the collector returns and answers younger connections.
+    @Test
+    @Tag("soak")
+    void aConnectionThatWaitsInAProxyWhileItsCollectorReturnsIsNotAsked() throws IOException {
+        try (var gateway = alone("")) {
+            sendOneByOne(gateway, 1);
+            first.serve(socket -> {
+                if (socket.getInputStream().read() >= 0) {
+                    first.serve(first::collect);
+                    ChangingDirector.discarding(Duration.ofMillis(500)).serve(socket);
+                }
+            });
+            first.endConnections();
+            await(
+                    "the gateway has seen that",
+                    () -> !gateway.directorState("first")
+                            .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", first.port()))
+                            .hold()
+                            .holds());
+
+            send(gateway, "a\n");
 
             await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
             assertThat(first.lines).containsExactly("<13>1", "a");
