@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import org.jspecify.annotations.Nullable;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -37,11 +38,15 @@ final class SpoolReplays implements RelayGroup {
         this.factory = factory;
     }
 
-    /// Does nothing if the listener has no spool.
-    static void start(ListenerContext listener, EventLoopState state, Function<SpoolReader, QueueReplay> factory) {
-        if (listener.spool != null) {
-            state.register(new SpoolReplays(listener, listener.spool, state, factory));
+    /// @return null if the listener has no spool
+    static @Nullable SpoolReplays start(
+            ListenerContext listener, EventLoopState state, Function<SpoolReader, QueueReplay> factory) {
+        if (listener.spool == null) {
+            return null;
         }
+        var replays = new SpoolReplays(listener, listener.spool, state, factory);
+        state.register(replays);
+        return replays;
     }
 
     @Override

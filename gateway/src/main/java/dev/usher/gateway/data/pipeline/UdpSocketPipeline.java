@@ -69,6 +69,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     /// The route of the source that was checked last.
     private @Nullable RoutedExchange route;
     private @Nullable ServiceDirectorSelector selector;
+    private @Nullable SpoolReplays replays;
     private boolean finishing;
 
     public UdpSocketPipeline(ListenerContext listener, EventLoopState state, OpenFileBudget openFiles, UdpSocket socket)
@@ -117,7 +118,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         }
         state.register(this);
         var files = new ReplayFiles(openFiles::tryTakeSpare, openFiles::take, openFiles::release);
-        SpoolReplays.start(listener, state, reader -> relay.newReplay(reader, files));
+        replays = SpoolReplays.start(listener, state, reader -> relay.newReplay(reader, files));
     }
 
     /// Waits until the socket is no longer read. Not for an event loop.
@@ -286,6 +287,10 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         finishing = true;
         relay.finish();
         copies.finish();
+        if (replays != null) {
+            // A replay cannot begin once the socket is closed.
+            replays.finish();
+        }
     }
 
     @Override

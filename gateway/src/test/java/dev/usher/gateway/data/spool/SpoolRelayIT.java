@@ -4,6 +4,7 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static dev.usher.gateway.testkit.FlowDatagrams.ipfix;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -253,6 +254,26 @@ class SpoolRelayIT {
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
 
             await("it is spooled", () -> status(gateway).messages() == 1);
+        }
+    }
+
+    @Test
+    void aListenerWhoseSocketIsClosedLeavesItsBacklogToItsSuccessor() throws IOException {
+        time.setSpeed(0);
+        try (var gateway = start(UDP, FreePorts.reserveConsecutive(1))) {
+            gateway.setHealth("a", DirectorHealth.UNKNOWN);
+            device.send(gateway, "a");
+            await("it waits", () -> gateway.ledger().waiting() == 1);
+
+            gateway.listener().releaseAddress();
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            await("it is spooled", () -> status(gateway).messages() == 1);
+            gateway.awaitPeriodicRun();
+
+            var settings = TestGatewayOptions.with().listener(UDP).listenerSettings(new ListenerName("agents"));
+            assertThat(gateway.dataPlane().spools().open(settings, _ -> {}).queues())
+                    .singleElement()
+                    .matches(queue -> queue.replayPermit.availablePermits() == 1);
         }
     }
 
