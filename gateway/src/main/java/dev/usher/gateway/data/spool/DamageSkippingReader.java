@@ -24,6 +24,7 @@ final class DamageSkippingReader implements Segment.Reader {
     private final SpoolDisk disk;
     private int failingSeconds;
     private int quietSeconds;
+    private int quietOfDamageSeconds = QUIET_SECONDS;
 
     DamageSkippingReader(SpoolDisk disk) {
         this.disk = disk;
@@ -37,6 +38,10 @@ final class DamageSkippingReader implements Segment.Reader {
             disk.probeWanted |= fault == null;
             fault = disk.report(failure);
             quietSeconds = 0;
+            if (!SpoolFiles.isDamage(failure)) {
+                throw failure;
+            }
+            quietOfDamageSeconds = 0;
             if (failingSeconds < (disk.writeFault == null ? PATIENCE_SECONDS : PATIENCE_WITHOUT_WRITES_SECONDS)) {
                 throw failure;
             }
@@ -45,12 +50,10 @@ final class DamageSkippingReader implements Segment.Reader {
     }
 
     void onSecond() {
-        if (fault != null && ++quietSeconds <= QUIET_SECONDS) {
-            failingSeconds++;
-        } else {
-            fault = null;
-            failingSeconds = 0;
-        }
+        quietSeconds = Math.min(quietSeconds, QUIET_SECONDS) + 1;
+        quietOfDamageSeconds = Math.min(quietOfDamageSeconds, QUIET_SECONDS) + 1;
+        fault = quietSeconds <= QUIET_SECONDS ? fault : null;
+        failingSeconds = quietOfDamageSeconds <= QUIET_SECONDS ? failingSeconds + 1 : 0;
     }
 
     /// Skips damage without waiting.

@@ -255,6 +255,27 @@ class SpoolFaultIT {
         assertBalance(2, 0);
     }
 
+    @Test
+    void aSegmentThatCannotBeOpenedDoesNotUseUpThePatienceForOthers() throws IOException {
+        append("a");
+        spool.close();
+        var file = firstSegment().file();
+        var aside = Files.move(file, dataDir.resolve("aside"));
+        Files.createSymbolicLink(file, file);
+        open();
+        append("b");
+        waitSeconds(300);
+        storage.damage(SpoolFiles.segments(spool.folder.path()).getLast().file(), 0, BATCH_BYTES);
+
+        assertThat(replay()).isEmpty();
+        storage.heal();
+
+        assertThat(replay()).isEqualTo("b");
+        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+        waitSeconds(1);
+        assertThat(replay()).isEqualTo("a");
+    }
+
     /// Returns when the messages are written, but not synced.
     private void append(String letters) {
         for (int i = 0; i < letters.length(); i++) {

@@ -4,10 +4,10 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static dev.usher.gateway.testkit.FlowDatagrams.ipfix;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
