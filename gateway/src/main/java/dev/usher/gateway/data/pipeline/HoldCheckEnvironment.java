@@ -1,13 +1,16 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.relay.syslog.HoldCheck;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +19,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param directors not that of a connection, which a reload may route elsewhere
 /// @param lastConnector for closes that are pending when the endpoint is removed
+/// @param routes those of the listener when the check began
 record HoldCheckEnvironment(
         DirectorDialer dialer,
         EndpointHealth endpoint,
         ServiceDirectorSelector directors,
-        UpstreamEndpoint lastConnector)
+        UpstreamEndpoint lastConnector,
+        List<RoutingRule> routes)
         implements HoldCheck.Environment {
+    static List<RoutingRule> routesOf(ListenerContext listener) {
+        var policy = listener.policy();
+        return policy == null ? List.of() : policy.routes();
+    }
+
     @Override
     public long nowNanos() {
         return dialer.listener().ticker.nanos();
@@ -48,6 +58,10 @@ record HoldCheckEnvironment(
 
     @Override
     public boolean isObsolete() {
-        return dialer.listener().isClosed() || directors.connector(endpoint) == null;
+        var listener = dialer.listener();
+        return listener.isClosed()
+                || !listener.settings().protocol().equals(dialer.settings().protocol())
+                || !routesOf(listener).equals(routes)
+                || directors.connector(endpoint) == null;
     }
 }

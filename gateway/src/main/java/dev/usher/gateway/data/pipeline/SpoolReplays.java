@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.pipeline;
 
-import org.jspecify.annotations.Nullable;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.ListenerContext;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Replays those queues of a listener's spool that no other event loop does. When the listener or the gateway ends, it
 /// finishes what it has read, and leaves the rest to their successor. *Confined to one event loop.*

@@ -87,10 +87,9 @@ abstract class TcpUpstream implements UpstreamCallbacks {
             status.trust();
         } else if (status.want(nowNanos())) {
             var connector = directors.connector(endpoint);
-            if (connector == null) {
-                status.onCheckEnded(nowNanos());
-            } else {
-                var environment = new HoldCheckEnvironment(dialer(), endpoint, directors.copy(), connector);
+            if (connector != null) {
+                var environment = new HoldCheckEnvironment(
+                        dialer(), endpoint, directors.copy(), connector, HoldCheckEnvironment.routesOf(listener));
                 new HoldCheck(status, Objects.requireNonNull(settings.syslog()), environment).start();
             }
         }

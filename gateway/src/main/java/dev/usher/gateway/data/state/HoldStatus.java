@@ -19,7 +19,10 @@ public final class HoldStatus {
     /// How long an endpoint counts as crowded.
     private static final long CROWDED_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private boolean checked;
+    /// The check that reports here; null if none runs.
+    private @Nullable Object check;
+
+    private boolean checkIsObsolete;
     private boolean trusted;
     private boolean failing;
     private boolean recovering;
@@ -74,12 +77,28 @@ public final class HoldStatus {
 
     /// Notes that verdicts are needed.
     ///
-    /// @return whether the caller has to start the check, as none runs
+    /// @return whether the caller should start a check, as none runs or that one is obsolete
     public synchronized boolean want(long nowNanos) {
-        boolean start = !checked;
         wantedNanos = nowNanos;
-        checked = true;
-        return start;
+        return check == null || checkIsObsolete;
+    }
+
+    /// Makes `candidate` the check that reports here, unless another event loop was faster.
+    ///
+    /// @param obsolete whether the candidate connects as the configuration no longer says, and so replaces no other
+    public synchronized boolean tryStart(Object candidate, boolean obsolete) {
+        boolean starts = check == null || checkIsObsolete && !obsolete;
+        if (starts) {
+            check = candidate;
+            checkIsObsolete = obsolete;
+        }
+        return starts;
+    }
+
+    /// Returns false if `asking` was replaced, and must report nothing more.
+    public synchronized boolean mayGoOn(Object asking, boolean obsolete) {
+        checkIsObsolete = asking.equals(check) ? obsolete : checkIsObsolete;
+        return asking.equals(check);
     }
 
     public synchronized long unwantedNanos(long nowNanos) {
@@ -137,11 +156,13 @@ public final class HoldStatus {
     }
 
     /// Notes that the check has ended, so that the next [#want] starts another.
-    public synchronized void onCheckEnded(long nowNanos) {
-        onBroken(nowNanos);
-        failing = false;
-        recovering = false;
-        checked = false;
+    public synchronized void onCheckEnded(Object ended, long nowNanos) {
+        if (ended.equals(check)) {
+            onBroken(nowNanos);
+            failing = false;
+            recovering = false;
+            check = null;
+        }
     }
 
     /// Notes that the endpoint has taken messages, and closed their connection in order without being asked to. A proxy

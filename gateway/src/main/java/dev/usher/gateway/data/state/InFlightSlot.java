@@ -6,6 +6,7 @@ public final class InFlightSlot {
 
     private final EndpointHealth endpoint;
     private boolean held = true;
+    private boolean atEndpoint = true;
     private boolean idle;
     private long sentBytes;
     private long receivedBytes;
@@ -30,7 +31,7 @@ public final class InFlightSlot {
 
     /// An idle exchange is no load for the balancer, but drains wait for it.
     public void setIdle(boolean nowIdle) {
-        if (held && idle != nowIdle) {
+        if (atEndpoint && idle != nowIdle) {
             idle = nowIdle;
             endpoint.idle.addAndGet(nowIdle ? 1 : -1);
         }
@@ -55,14 +56,22 @@ public final class InFlightSlot {
         return endpoint;
     }
 
+    /// From now on only drains wait for it: its connection has ended, so the balancer no longer counts it.
+    public void leaveEndpoint() {
+        if (atEndpoint) {
+            setIdle(false);
+            atEndpoint = false;
+            endpoint.inFlight.decrementAndGet();
+        }
+    }
+
     /// Subtracts one from the count; only the first call has an effect.
     ///
     /// @param failed whether the Director failed the exchange
     public void release(boolean failed) {
         if (held) {
-            setIdle(false);
+            leaveEndpoint();
             held = false;
-            endpoint.inFlight.decrementAndGet();
             director().inFlight.decrementAndGet();
             (failed ? director().failures : director().successes).increment();
         }

@@ -319,10 +319,10 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// can have been asked to leave.
     private void onEndedFirst() {
         var hold = endpoint().hold();
-        if (peer.delivery() != TcpPeer.Delivery.REJECTED) {
+        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= HoldStatus.OUTLIVE_NANOS / 2;
+        if (!reached && peer.delivery() != TcpPeer.Delivery.REJECTED) {
             hold.onEndedUnasked(closedNanos);
         }
-        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= HoldStatus.OUTLIVE_NANOS / 2;
         if (!peer.canProbe() || !reached && !hold.isTrusted()) {
             onClosedByDirector("it closed the connection");
             return;

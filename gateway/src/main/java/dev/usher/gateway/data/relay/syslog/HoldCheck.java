@@ -37,6 +37,9 @@ public final class HoldCheck {
     /// The check goes on for this long after its last use, so that the next messages need not wait for a round.
     private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /// An ejected endpoint gets no traffic. After this time it gets some again, and so a check for another Device.
+    private static final long FAILING_NANOS_MAX = Duration.ofMinutes(10).toNanos();
+
     private final HoldStatus status;
     private final Environment environment;
     private final TimeoutClock clock;
@@ -56,6 +59,7 @@ public final class HoldCheck {
     /// By the [TimeoutClock].
     private long stepNanos;
 
+    private boolean wasReplaced;
     private long waitNanos;
     private long lastTickNanos;
     private Timers.@Nullable ScheduledTask ticks;
@@ -84,7 +88,7 @@ public final class HoldCheck {
         /// Takes the endpoint out of rotation.
         void eject(String reason);
 
-        /// Whether the endpoint or the listener is gone.
+        /// Whether the endpoint is gone, or the listener's settings or routes have changed.
         boolean isObsolete();
     }
 
@@ -98,14 +102,23 @@ public final class HoldCheck {
                 PATIENCE_NANOS_MIN, mustClose ? settings.confirmTimeout().toNanos() : 0);
     }
 
+    /// Does nothing if a check runs that is as good.
     public void start() {
-        ticks = environment.timers().every(PERIOD, this::tick);
-        beginRound();
+        if (status.tryStart(this, environment.isObsolete())) {
+            ticks = environment.timers().every(PERIOD, this::tick);
+            beginRound();
+        }
     }
 
     private void tick() {
         long nowNanos = environment.nowNanos();
         clock.tick(nowNanos);
+        if (!status.mayGoOn(this, environment.isObsolete())) {
+            // The successor's connection is open by the next run.
+            runIf(wasReplaced, this::closeAll);
+            wasReplaced = true;
+            return;
+        }
         if (!isNeeded(environment.isObsolete() ? RETRY_NANOS : LINGER_NANOS)) {
             stop();
             return;
@@ -137,8 +150,8 @@ public final class HoldCheck {
     }
 
     private boolean isNeeded(long sinceUseNanos) {
-        return status.unwantedNanos(environment.nowNanos()) < sinceUseNanos
-                || status.isFailing() && !environment.isObsolete();
+        boolean ejects = status.isFailing() && !environment.isObsolete();
+        return status.unwantedNanos(environment.nowNanos()) < (ejects ? FAILING_NANOS_MAX : sinceUseNanos);
     }
 
     private void enter(Step next) {
@@ -192,6 +205,11 @@ public final class HoldCheck {
 
     private void onEnded(EmptyConnection ended) {
         long nowNanos = environment.nowNanos();
+        if (!status.mayGoOn(this, environment.isObsolete())) {
+            status.onBroken(nowNanos);
+            closeAll();
+            return;
+        }
         boolean accepted = ended.failure() == null;
         if (held != null && ended.equals(candidate) && (!accepted || status.isBusy(nowNanos))) {
             // The Director is paused or at its connection limit, and holds what it has.
@@ -248,6 +266,10 @@ public final class HoldCheck {
 
     private void breakOff() {
         status.onBroken(environment.nowNanos());
+        closeConnections();
+    }
+
+    private void closeConnections() {
         close(held);
         close(candidate);
         close(question);
@@ -259,9 +281,13 @@ public final class HoldCheck {
     }
 
     private void stop() {
-        breakOff();
+        closeAll();
+        status.onCheckEnded(this, environment.nowNanos());
+    }
+
+    private void closeAll() {
+        closeConnections();
         Objects.requireNonNull(ticks).cancel();
-        status.onCheckEnded(environment.nowNanos());
     }
 
     private static void close(@Nullable EmptyConnection connection) {

@@ -29,6 +29,7 @@ final class PendingCloses {
     }
 
     void add(Entry entry) {
+        entry.slot.leaveEndpoint();
         entries.add(entry);
         bytes += entry.batches.bytes();
     }
@@ -43,15 +44,6 @@ final class PendingCloses {
 
     List<Entry> all() {
         return entries;
-    }
-
-    /// Lets a new connection to `endpoint` stand for the closed ones in its in-flight count.
-    void releaseSlots(EndpointHealth endpoint) {
-        for (var entry : entries) {
-            if (entry.endpoint().equals(endpoint)) {
-                entry.slot.release(false);
-            }
-        }
     }
 
     /// Removes those that are confirmed.

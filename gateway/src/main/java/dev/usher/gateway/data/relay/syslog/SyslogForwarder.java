@@ -296,7 +296,6 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         var target = chooseTarget();
         if (target != null && maySend(target, nowNanos)) {
             var opening = new DirectorConnection(target, callbacks, observer.clock(), this);
-            closes.releaseSlots(target);
             connection = opening;
             history = queue.nextHistory();
             opening.open();

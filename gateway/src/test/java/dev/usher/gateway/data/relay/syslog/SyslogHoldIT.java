@@ -257,17 +257,52 @@ class SyslogHoldIT {
                 }
             });
             first.endConnections();
-            await(
-                    "the gateway has seen that",
-                    () -> !gateway.directorState("first")
-                            .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", first.port()))
-                            .hold()
-                            .holds());
+            await("the gateway has seen that", () -> !endpoint(gateway).hold().holds());
 
             send(gateway, "a\n");
 
             await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
             assertThat(first.lines).containsExactly("<13>1", "a");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void theEmptyConnectionFollowsANewSourceAddressWithoutAGap() throws IOException {
+        try (var gateway = alone(", source_address: proxy_v1")) {
+            sendOneByOne(gateway, 1);
+
+            gateway.updateListener(options(""));
+            send(gateway, "a\n");
+            await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
+            first.lines.clear();
+            for (int confirmed = 3; confirmed < 12; confirmed++) {
+                int expected = confirmed;
+                send(gateway, "b\n");
+                await("it is confirmed", () -> gateway.ledger().confirmed() == expected);
+            }
+
+            assertThat(first.lines).containsOnly("b");
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aDirectorThatRejectedAProxyHeaderReturnsWhenTheListenerIsCorrected() throws IOException {
+        first.serve(socket -> ChangingDirector.read(socket, line -> {
+            if (line.startsWith("PROXY")) {
+                ConnectionFaults.reset(socket);
+            }
+        }));
+        try (var gateway = alone(", source_address: proxy_v1")) {
+            send(gateway, "a\n");
+            awaitOutOfRotation(gateway);
+            gateway.dataPlane().cutAll().join();
+
+            gateway.updateListener(options(""));
+
+            await("it is back", () -> gateway.directorState("first").isUpWithoutEjection());
         }
     }
 
@@ -406,7 +441,8 @@ class SyslogHoldIT {
             try (var gateway = options(spool).ticker(stopped).start()) {
                 send(gateway, "a\n");
                 closed.join();
-                gateway.awaitPeriodicRun();
+                await("a pending close is no load", () -> endpoint(gateway).inFlight() == 0);
+                assertThat(gateway.directorState("first").inFlight()).isOne();
 
                 gateway.dataPlane().cutAll().join();
 
@@ -438,6 +474,11 @@ class SyslogHoldIT {
         } catch (SocketException _) {
             return false;
         }
+    }
+
+    private EndpointHealth endpoint(TestGateway gateway) {
+        return gateway.directorState("first")
+                .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", first.port()));
     }
 
     private static void sendOneByOne(TestGateway gateway, int count) throws IOException {
