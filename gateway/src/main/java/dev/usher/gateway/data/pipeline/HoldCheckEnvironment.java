@@ -27,6 +27,8 @@ record HoldCheckEnvironment(
         UpstreamEndpoint lastConnector,
         List<RoutingRule> routes)
         implements HoldCheck.Environment {
+    private static final System.Logger LOG = System.getLogger(HoldCheckEnvironment.class.getName());
+
     static List<RoutingRule> routesOf(ListenerContext listener) {
         var policy = listener.policy();
         return policy == null ? List.of() : policy.routes();
@@ -54,6 +56,11 @@ record HoldCheckEnvironment(
         dialer.state()
                 .clusters
                 .recordConnectFailure(endpoint, new ConnectFailure(RejectionCause.DIRECTOR_RESET, reason));
+    }
+
+    @Override
+    public void warn(String predicate) {
+        LOG.log(System.Logger.Level.WARNING, "director {0} {1}", endpoint.director(), predicate);
     }
 
     @Override

@@ -24,6 +24,10 @@ public final class HoldStatus {
 
     private boolean checkIsObsolete;
     private boolean trusted;
+
+    /// Whether the endpoint serves one connection at a time, so that an empty one would keep it from the messages.
+    private boolean serial;
+
     private boolean failing;
     private boolean recovering;
     private long wantedNanos;
@@ -52,7 +56,7 @@ public final class HoldStatus {
     public record Close(long openedNanos, long askedNanos, long closedNanos, boolean hasty) {}
 
     public synchronized Verdict judge(Close close) {
-        if (trusted) {
+        if (isTrusted()) {
             return Verdict.CONFIRMED;
         }
         // A late close may be the timeout of a proxy whose collector hangs, and the empty connection may be younger.
@@ -67,7 +71,7 @@ public final class HoldStatus {
 
     /// Whether an empty connection was held for its whole time, and none has broken since.
     public synchronized boolean holds() {
-        return trusted || heldNanos != null;
+        return isTrusted() || heldNanos != null;
     }
 
     /// Whether the endpoint accepts connections and does not hold them. It stays ejected meanwhile.
@@ -80,7 +84,7 @@ public final class HoldStatus {
     /// @return whether the caller should start a check, as none runs or that one is obsolete
     public synchronized boolean want(long nowNanos) {
         wantedNanos = nowNanos;
-        return check == null || checkIsObsolete;
+        return !serial && (check == null || checkIsObsolete);
     }
 
     /// Makes `candidate` the check that reports here, unless another event loop was faster.
@@ -110,8 +114,22 @@ public final class HoldStatus {
         trusted = true;
     }
 
+    /// Whether every close is taken for a confirmation.
     public synchronized boolean isTrusted() {
-        return trusted;
+        return trusted || serial;
+    }
+
+    /// Ends the check, as the endpoint serves one connection at a time. Its closes are trusted until a connection
+    /// fails.
+    public synchronized void onSerial() {
+        serial = true;
+        failing = false;
+        recovering = false;
+        check = null;
+    }
+
+    public synchronized void onConnectionFailed() {
+        serial = false;
     }
 
     /// Notes that an empty connection was open at `nanos`.
@@ -136,7 +154,7 @@ public final class HoldStatus {
     /// Whether the endpoint has done that with a connection younger than `nanos`. A server takes connections in order,
     /// and a proxy gives them up in order, so an older one that is still open has then reached a collector.
     public synchronized boolean hasAnsweredSince(long nanos) {
-        return trusted || isAtOrAfter(answeredNanos, nanos);
+        return isTrusted() || isAtOrAfter(answeredNanos, nanos);
     }
 
     /// Whether a connection may still wait for a proxy's next retry, although the collector is back and answers others.

@@ -271,9 +271,8 @@ class SpoolRelayIT {
             gateway.awaitPeriodicRun();
 
             var settings = TestGatewayOptions.with().listener(UDP).listenerSettings(new ListenerName("agents"));
-            assertThat(gateway.dataPlane().spools().open(settings, _ -> {}).queues())
-                    .singleElement()
-                    .matches(queue -> queue.replayPermit.availablePermits() == 1);
+            var spool = Objects.requireNonNull(gateway.dataPlane().spools().open(settings, _ -> {}));
+            assertThat(spool.queues()).singleElement().matches(queue -> queue.replayPermit.availablePermits() == 1);
         }
     }
 

@@ -233,6 +233,10 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     private void endOutputIfReached() {
+        if (question != null && endpoint().hold().isTrusted()) {
+            // The Director takes it only after this connection.
+            closeQuestion();
+        }
         if (state != State.QUESTIONED || question != null || !hasFullWindow && mayRetry()) {
             return;
         }
@@ -395,6 +399,7 @@ final class DirectorConnection implements TcpPeer.Listener {
 
     private void fail(RejectionCause cause, String reason) {
         abort(cause.directorFailed());
+        endpoint().hold().onConnectionFailed();
         owner.onFailed(cause, reason);
     }
 }

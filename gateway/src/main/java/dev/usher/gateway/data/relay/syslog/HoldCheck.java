@@ -32,6 +32,10 @@ public final class HoldCheck {
     /// The least time to wait for the question's close. HAProxy tries for 20 s to reach a machine that is gone.
     private static final long PATIENCE_NANOS_MIN = Duration.ofSeconds(25).toNanos();
 
+    /// A Director that has closed the connection before the candidate, and leaves the question waiting for this long,
+    /// is busy with the candidate.
+    private static final long SERIAL_NANOS = Duration.ofSeconds(2).toNanos();
+
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// The check goes on for this long after its last use, so that the next messages need not wait for a round.
@@ -52,6 +56,12 @@ public final class HoldCheck {
     private @Nullable EmptyConnection held;
     private @Nullable EmptyConnection candidate;
     private @Nullable EmptyConnection question;
+
+    /// A question that is opened before the candidate, while none has been held.
+    private @Nullable EmptyConnection forerunner;
+
+    /// When the forerunner was closed, by the [TimeoutClock].
+    private @Nullable Long forerunnerEndNanos;
 
     private @Nullable Probed probed;
     private Step step = Step.WAITING;
@@ -87,6 +97,9 @@ public final class HoldCheck {
 
         /// Takes the endpoint out of rotation.
         void eject(String reason);
+
+        /// Logs a property of the endpoint's Director.
+        void warn(String predicate);
 
         /// Whether the endpoint is gone, or the listener's settings or routes have changed.
         boolean isObsolete();
@@ -137,7 +150,7 @@ public final class HoldCheck {
         switch (step) {
             case WAITING -> runIf(elapsedNanos >= waitNanos, this::beginRound);
             case OPENING -> runIf(candidate != null && candidate.staysOpen(), this::ask);
-            case ASKING -> runIf(elapsedNanos >= patienceNanos, this::onUnanswered);
+            case ASKING -> awaitAnswer(elapsedNanos, clock.at(nowNanos));
             case ASKING_LATER -> runIf(elapsedNanos >= RETRY_NANOS, this::ask);
             case HOLDING -> runIf(elapsedNanos >= holdNanos, this::onHeld);
         }
@@ -161,8 +174,19 @@ public final class HoldCheck {
 
     private void beginRound() {
         enter(Step.OPENING);
+        close(forerunner);
+        forerunnerEndNanos = null;
+        forerunner = status.holds() ? null : new EmptyConnection(environment.nowNanos(), true, this::onForerunnerEnded);
+        if (forerunner != null) {
+            forerunner.open(environment::connect);
+        }
         candidate = new EmptyConnection(environment.nowNanos(), false, this::onEnded);
         candidate.open(environment::connect);
+    }
+
+    private void onForerunnerEnded(EmptyConnection ended) {
+        ended.close();
+        forerunnerEndNanos = ended.failure() == null ? clock.at(environment.nowNanos()) : null;
     }
 
     private void ask() {
@@ -182,6 +206,16 @@ public final class HoldCheck {
             enter(Step.HOLDING);
         } else {
             enter(Step.ASKING_LATER);
+        }
+    }
+
+    private void awaitAnswer(long elapsedNanos, long clockNanos) {
+        if (forerunnerEndNanos != null && Math.min(elapsedNanos, clockNanos - forerunnerEndNanos) >= SERIAL_NANOS) {
+            closeAll();
+            status.onSerial();
+            environment.warn("serves one connection at a time, so a close that is no confirmation cannot be noticed");
+        } else if (elapsedNanos >= patienceNanos) {
+            onUnanswered();
         }
     }
 
@@ -248,8 +282,8 @@ public final class HoldCheck {
     private void failAfter(long ageNanos) {
         fail(String.format(
                 Locale.ROOT,
-                "it closed an empty connection after %.1f s (expected: that it stays open; if it is a proxy, its"
-                        + " collector is down)",
+                "it closed an empty connection after %.1f s (expected: that it stays open; either it is a proxy"
+                        + " whose collector is down, or its idle timeout is below 5 s)",
                 ageNanos / 1e9));
     }
 
@@ -273,6 +307,7 @@ public final class HoldCheck {
         close(held);
         close(candidate);
         close(question);
+        close(forerunner);
         close(probed == null ? null : probed.connection);
         held = null;
         candidate = null;

@@ -24,6 +24,9 @@ final class ChangingDirector implements AutoCloseable {
     /// What it has read as a collector.
     final List<String> lines = new CopyOnWriteArrayList<>();
 
+    /// Whether it accepts the next connection only when the last has ended, as `nc -lk` does.
+    volatile boolean oneAtATime;
+
     private final ServerSocket server;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private volatile Service service = this::collect;
@@ -123,7 +126,11 @@ final class ChangingDirector implements AutoCloseable {
                 var socket = server.accept();
                 var chosen = service;
                 open.add(socket);
-                Thread.startVirtualThread(() -> run(chosen, socket));
+                if (oneAtATime) {
+                    run(chosen, socket);
+                } else {
+                    Thread.startVirtualThread(() -> run(chosen, socket));
+                }
             }
         } catch (IOException _) {
             // It was stopped.

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A close confirms messages only if its Director holds an empty connection. The gateway's clock runs twice as fast as
 /// the Directors' one, and the gateway takes the Directors in turn.
@@ -303,6 +304,18 @@ class SyslogHoldIT {
             gateway.updateListener(options(""));
 
             await("it is back", () -> gateway.directorState("first").isUpWithoutEjection());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", resend: off"})
+    void aCollectorThatServesOneConnectionAtATimeGetsItsMessages(String settings) throws IOException {
+        first.oneAtATime = true;
+        try (var gateway = alone(settings)) {
+            sendOneByOne(gateway, 3);
+
+            await("all arrive", () -> first.lines.size() == 3);
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
