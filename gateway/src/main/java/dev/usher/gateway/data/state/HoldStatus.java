@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class HoldStatus {
     /// How long the empty connection must outlive a close. An endpoint that fails ends all connections within this
     /// time.
-    public static final long OUTLIVE_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long OUTLIVE_NANOS = Duration.ofMillis(500).toNanos();
 
-    /// How long an endpoint counts as crowded.
+    /// A proxy that connects only at the first byte holds empty connections by itself. It gives up others within this
+    /// time.
+    private static final long RETRIES_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /// How long an endpoint counts as crowded, or as giving up.
     private static final long CROWDED_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// The check that reports here; null if none runs.
@@ -39,6 +43,7 @@ public final class HoldStatus {
     private @Nullable Long brokenNanos;
     private @Nullable Long answeredNanos;
     private @Nullable Long endedUnaskedNanos;
+    private @Nullable Long gaveUpNanos;
     private @Nullable Long takenNanos;
     private @Nullable Long busyNanos;
 
@@ -53,18 +58,32 @@ public final class HoldStatus {
     ///
     /// @param askedNanos when the gateway ended its output
     /// @param hasty whether that was so soon that the endpoint may not have rejected the connection yet
-    public record Close(long openedNanos, long askedNanos, long closedNanos, boolean hasty) {}
+    /// @param small whether a proxy can have read all its messages without a collector
+    public record Close(long openedNanos, long askedNanos, long closedNanos, boolean hasty, boolean small) {
+        boolean isLate() {
+            return closedNanos - askedNanos >= OUTLIVE_NANOS;
+        }
+
+        /// Whether it came when a proxy's retries end, and not in answer to the gateway.
+        boolean mayBeGivingUp() {
+            return small && isLate() && closedNanos - openedNanos < RETRIES_NANOS;
+        }
+    }
 
     public synchronized Verdict judge(Close close) {
         if (isTrusted()) {
             return Verdict.CONFIRMED;
         }
-        // A late close may be the timeout of a proxy whose collector hangs, and the empty connection may be younger.
-        boolean late = close.closedNanos - close.askedNanos >= OUTLIVE_NANOS;
+        if (close.mayBeGivingUp()) {
+            gaveUpNanos = close.closedNanos;
+            return Verdict.REFUTED;
+        }
+        boolean late = close.isLate();
         boolean likeOthers = (late || close.hasty) && isAtOrAfter(endedUnaskedNanos, close.askedNanos - OUTLIVE_NANOS);
         if (likeOthers || isAtOrAfter(brokenNanos, close.openedNanos)) {
             return Verdict.REFUTED;
         }
+        // A late close may be the timeout of a proxy whose collector hangs, and the empty connection may be younger.
         boolean held = late ? isAtOrAfter(heldNanos, close.askedNanos) : heldNanos != null;
         return held && seenNanos - close.closedNanos >= OUTLIVE_NANOS ? Verdict.CONFIRMED : Verdict.PENDING;
     }
@@ -157,9 +176,11 @@ public final class HoldStatus {
         return isTrusted() || isAtOrAfter(answeredNanos, nanos);
     }
 
-    /// Whether a connection may still wait for a proxy's next retry, although the collector is back and answers others.
-    public synchronized boolean mayRetry(long openedNanos) {
-        return recovering && !isAtOrAfter(brokenNanos, openedNanos);
+    /// Whether a connection may still wait for a proxy's next retry, although questions are answered: the collector has
+    /// just returned, or the proxy answers them itself.
+    public synchronized boolean mayRetry(long openedNanos, long nowNanos) {
+        return recovering && !isAtOrAfter(brokenNanos, openedNanos)
+                || isAtOrAfter(gaveUpNanos, openedNanos - CROWDED_NANOS) && nowNanos - openedNanos < RETRIES_NANOS;
     }
 
     /// Notes that an empty connection has ended, or could not be opened.
@@ -189,7 +210,7 @@ public final class HoldStatus {
         endedUnaskedNanos = nowNanos;
     }
 
-    /// Whether that has happened lately, so that a connection should stay open for [#OUTLIVE_NANOS] before it is asked.
+    /// Whether that has happened lately, so that a connection should stay open longer before it is asked.
     public synchronized boolean isCrowded(long nowNanos) {
         return isAtOrAfter(endedUnaskedNanos, nowNanos - CROWDED_NANOS);
     }

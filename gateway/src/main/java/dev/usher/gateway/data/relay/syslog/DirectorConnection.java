@@ -43,6 +43,16 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// message, or at its connection limit, has mostly done so by then, and does not seem to confirm.
     private static final Duration QUIET_TIME = Duration.ofMillis(10);
 
+    /// The same at a Director that is crowded, and how long a connection must have been with a collector to be asked to
+    /// leave.
+    private static final Duration SETTLING_TIME = Duration.ofMillis(250);
+
+    /// A server that closes with unread data sends a reset, which has come by then.
+    private static final Duration RESET_TIME = Duration.ofMillis(50);
+
+    /// A proxy without its collector leaves more than this unread, and so resets the connection.
+    private static final long SMALL_BYTES = 256 << 10;
+
     private static final long STAYS_OPEN_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final InFlightSlot slot;
@@ -67,6 +77,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     private long askedNanos;
     private long closedNanos;
     private long toleratedBytes = GREETING_BYTES_MAX;
+    private long writtenBytes;
     private long firstWriteNanos;
     private long lastProgressNanos;
 
@@ -189,6 +200,7 @@ final class DirectorConnection implements TcpPeer.Listener {
         hasWritten = true;
         lastProgressNanos = clock.at(nowNanos);
         toleratedBytes += 2L * messages.readableBytes();
+        writtenBytes += messages.readableBytes();
         peer.write(messages);
         peer.flush();
     }
@@ -229,7 +241,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     private boolean mayRetry() {
-        return endpoint().hold().mayRetry(openedNanos);
+        return endpoint().hold().mayRetry(openedNanos, callbacks.nowNanos());
     }
 
     private void endOutputIfReached() {
@@ -243,7 +255,7 @@ final class DirectorConnection implements TcpPeer.Listener {
         state = State.QUIET;
         boolean crowded = endpoint().hold().isCrowded(callbacks.nowNanos());
         hasty = !hasFullWindow && !crowded;
-        var quietTime = crowded ? Duration.ofNanos(HoldStatus.OUTLIVE_NANOS) : QUIET_TIME;
+        var quietTime = crowded ? SETTLING_TIME : QUIET_TIME;
         after(hasFullWindow ? Duration.ZERO : quietTime, () -> {
             if (state == State.QUIET) {
                 askedNanos = callbacks.nowNanos();
@@ -276,7 +288,7 @@ final class DirectorConnection implements TcpPeer.Listener {
     }
 
     private HoldStatus.Close close() {
-        return new HoldStatus.Close(openedNanos, askedNanos, closedNanos, hasty);
+        return new HoldStatus.Close(openedNanos, askedNanos, closedNanos, hasty, writtenBytes < SMALL_BYTES);
     }
 
     /// Resets it, without a call to the owner.
@@ -323,11 +335,13 @@ final class DirectorConnection implements TcpPeer.Listener {
     /// can have been asked to leave.
     private void onEndedFirst() {
         var hold = endpoint().hold();
-        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= HoldStatus.OUTLIVE_NANOS / 2;
-        if (!reached && peer.delivery() != TcpPeer.Delivery.REJECTED) {
-            hold.onEndedUnasked(closedNanos);
+        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= SETTLING_TIME.toNanos();
+        if (!reached && !hold.isTrusted()) {
+            state = State.PROBING;
+            after(RESET_TIME, this::onRejected);
+            return;
         }
-        if (!peer.canProbe() || !reached && !hold.isTrusted()) {
+        if (!peer.canProbe()) {
             onClosedByDirector("it closed the connection");
             return;
         }
@@ -338,6 +352,13 @@ final class DirectorConnection implements TcpPeer.Listener {
         state = state == State.CONFIRMING ? state : State.PROBING;
         lastProgressNanos = clock.at(closedNanos);
         checkDelivery(1);
+    }
+
+    private void onRejected() {
+        if (state == State.PROBING && peer.delivery() != TcpPeer.Delivery.REJECTED) {
+            endpoint().hold().onEndedUnasked(closedNanos);
+        }
+        onClosedByDirector("it closed the connection");
     }
 
     /// The Director's FIN may have crossed the last messages, or only our own FIN. No event tells which, so the

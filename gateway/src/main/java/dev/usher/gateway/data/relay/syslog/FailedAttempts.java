@@ -33,8 +33,12 @@ final class FailedAttempts {
         return count >= IMMEDIATE_ATTEMPTS;
     }
 
+    boolean isLastWithin(long nanos, long nowNanos) {
+        return count > 0 && nowNanos - lastNanos < nanos;
+    }
+
     boolean delayNext(long nowNanos) {
         return areRepeated()
-                && nowNanos - lastNanos < BACKOFF_NANOS << Math.min(count - IMMEDIATE_ATTEMPTS, BACKOFF_DOUBLINGS_MAX);
+                && isLastWithin(BACKOFF_NANOS << Math.min(count - IMMEDIATE_ATTEMPTS, BACKOFF_DOUBLINGS_MAX), nowNanos);
     }
 }

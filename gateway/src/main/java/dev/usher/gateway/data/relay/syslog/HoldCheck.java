@@ -18,13 +18,17 @@ import org.jspecify.annotations.Nullable;
 /// at once. A proxy without a collector gives up the older connection first, however long it retries. So if the
 /// question
 /// is closed and the candidate then stays open, a collector is there. The candidate has been held, and is closed once
-/// that of the next round is open. No connection gets old enough for an idle timeout. *Confined to one event loop.*
+/// that of the next round has outlived its question. No connection gets old enough for an idle timeout. *Confined to
+/// one event loop.*
 public final class HoldCheck {
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    /// How long the candidate must outlive the question. HAProxy with `abortonclose` closes the question at once and
-    /// retries for 3 s, and idle timeouts of collectors begin at 5 s.
+    /// How old the candidate must get. HAProxy with `abortonclose` closes the question at once and retries for 3 s, and
+    /// idle timeouts of collectors begin at 5 s.
     private static final long HOLD_NANOS = Duration.ofMillis(3500).toNanos();
+
+    /// So many candidates in a row may be rejected by a Director that takes no messages meanwhile.
+    private static final int REJECTIONS_MAX = 2;
 
     /// Just below the shortest time after which Vector can be told to end its output.
     private static final long LEAVE_NANOS_MIN = Duration.ofMillis(800).toNanos();
@@ -69,6 +73,7 @@ public final class HoldCheck {
     /// By the [TimeoutClock].
     private long stepNanos;
 
+    private int rejections;
     private boolean wasReplaced;
     private long waitNanos;
     private long lastTickNanos;
@@ -142,6 +147,7 @@ public final class HoldCheck {
             // Not this run's time: after a pause of the gateway, the end of a connection may not have been read yet.
             status.onSeen(lastTickNanos);
         }
+        long seenNanos = lastTickNanos;
         lastTickNanos = nowNanos;
         if (probed != null && nowNanos - probed.sinceNanos >= 2 * PERIOD.toNanos()) {
             onProbed(probed);
@@ -152,7 +158,7 @@ public final class HoldCheck {
             case OPENING -> runIf(candidate != null && candidate.staysOpen(), this::ask);
             case ASKING -> awaitAnswer(elapsedNanos, clock.at(nowNanos));
             case ASKING_LATER -> runIf(elapsedNanos >= RETRY_NANOS, this::ask);
-            case HOLDING -> runIf(elapsedNanos >= holdNanos, this::onHeld);
+            case HOLDING -> hold(elapsedNanos, seenNanos);
         }
     }
 
@@ -190,8 +196,6 @@ public final class HoldCheck {
     }
 
     private void ask() {
-        close(held);
-        held = null;
         enter(Step.ASKING);
         question = new EmptyConnection(environment.nowNanos(), true, this::onAnswered);
         question.open(environment::connect);
@@ -231,10 +235,27 @@ public final class HoldCheck {
         }
     }
 
-    private void onHeld() {
-        held = Objects.requireNonNull(candidate);
-        status.onHeld(held.openedNanos);
-        beginRound();
+    private void hold(long answeredNanos, long seenNanos) {
+        var current = Objects.requireNonNull(candidate);
+        if (answeredNanos < PERIOD.toNanos()) {
+            return;
+        }
+        // The candidate has outlived the question, so a Director at its connection limit has not rejected it.
+        close(held);
+        held = null;
+        rejections = 0;
+        if (seenNanos - current.openedNanos >= holdNanos && answeredNanos >= holdNanos / 7) {
+            held = current;
+            status.onHeld(current.openedNanos);
+            beginRound();
+        }
+    }
+
+    /// Whether the Director is paused or at its connection limit, and holds what it has.
+    private boolean mayKeepHeld(EmptyConnection rejected, long nowNanos) {
+        boolean works = status.isBusy(nowNanos) || status.hasTakenSince(nowNanos - holdNanos);
+        rejections = works || rejected.failure() != null ? 0 : rejections + 1;
+        return rejections <= REJECTIONS_MAX;
     }
 
     private void onEnded(EmptyConnection ended) {
@@ -245,11 +266,12 @@ public final class HoldCheck {
             return;
         }
         boolean accepted = ended.failure() == null;
-        if (held != null && ended.equals(candidate) && (!accepted || status.isBusy(nowNanos))) {
-            // The Director is paused or at its connection limit, and holds what it has.
+        if (held != null && ended.equals(candidate) && mayKeepHeld(ended, nowNanos)) {
             ended.close();
+            close(question);
             candidate = null;
-            beginRoundAfter(holdNanos);
+            question = null;
+            beginRoundAfter(RETRY_NANOS);
             return;
         }
         boolean young = !status.holds() || held != null && ended.equals(candidate);
@@ -270,7 +292,7 @@ public final class HoldCheck {
     /// A Director that ends its output and reads on asks its senders to leave, so the rounds have to be shorter.
     private void onProbed(Probed last) {
         if (last.connection.isHalfOpen()) {
-            holdNanos = Math.min(holdNanos, last.ageNanos / 3);
+            holdNanos = Math.min(holdNanos, last.ageNanos / 4);
             last.connection.close();
             probed = null;
         } else {

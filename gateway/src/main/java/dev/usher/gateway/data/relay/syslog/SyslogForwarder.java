@@ -287,7 +287,9 @@ final class SyslogForwarder implements DirectorConnection.Owner {
     }
 
     private void connect(long nowNanos) {
+        // If the Director has died, its pending closes are refuted in a moment, and their messages must go first.
         if (queue.waitingBytes() == 0
+                || !closes.isEmpty() && failures.isLastWithin(PROBATION_NANOS, nowNanos)
                 || spill != null && spill.divert(queue, failures.areRepeated(), finishing, nowNanos)
                 || closes.bytes() >= PENDING_WINDOWS_MAX * fullWindowBytes()
                 || failures.delayNext(nowNanos)) {
@@ -411,7 +413,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
 
     private void onRefuted(List<PendingCloses.Entry> refuted) {
         var failed = refuted.getLast().endpoint();
-        var reason = "it closed the connection, and others that it was not asked to close";
+        var reason = "it closed the connection as a proxy without its collector does";
         var later = List.<PendingCloses.Entry>of();
         if (connection == null || connection.endpoint().equals(failed)) {
             // What was written since would overtake the refuted messages.
@@ -424,7 +426,10 @@ final class SyslogForwarder implements DirectorConnection.Owner {
         resend(later);
         for (var entry : refuted) {
             entry.slot().release(true);
-            recordBrokenConnection(entry.endpoint(), entry.batches());
+            // Messages that crash a collector behind a proxy end the empty connection too.
+            if (!entry.endpoint().hold().holds()) {
+                recordBrokenConnection(entry.endpoint(), entry.batches());
+            }
         }
         resend(refuted);
     }
@@ -437,12 +442,7 @@ final class SyslogForwarder implements DirectorConnection.Owner {
             recordBrokenConnection(failed, written);
             queue.resend(written);
         }
-        putBack(failed, reason);
-        if (cause.directorFailed() && cause != RejectionCause.DIRECTOR_TIMEOUT) {
-            // Their verdict may come a moment later, when these messages would have overtaken them.
-            resend(closes.take(entry -> entry.endpoint().equals(failed)));
-        }
-        advance();
+        failOver(failed, reason);
     }
 
     private void recordBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
