@@ -11,15 +11,13 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.net.Inet6Address;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Queues datagrams and sends them to one Director, until that may no longer be selected; then to another. It picks a
 /// Director and opens a socket only when it has something to send. *Confined to one event loop.*
-final class DatagramForwarder {
+final class DatagramForwarder implements QueueBacklog.Sender {
     private static final int FLUSH_BYTES = 64 << 10;
     /// One forwarder that waits may take this part of the room that all have.
     private static final int QUEUE_SHARE = 4;
@@ -29,7 +27,6 @@ final class DatagramForwarder {
     private static final int ATTEMPTS_MAX = 4;
 
     private static final String NOT_SENT = "the kernel did not send the datagram";
-    private static final long FIRST_CHECKS_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final DatagramRelayContext context;
     private final @Nullable DatagramSession session;
@@ -45,6 +42,8 @@ final class DatagramForwarder {
     private boolean listedAsUnflushed;
     /// Since when the queue has made no progress.
     private long waitingSinceNanos;
+    /// Whether the queue has waited for a Director since it was last empty; never with a spool.
+    private boolean waited;
 
     /// @param session null if sources share it
     DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session, DirectorSelector directors) {
@@ -87,6 +86,15 @@ final class DatagramForwarder {
         return !queue.isEmpty();
     }
 
+    boolean hasWaited() {
+        return waited;
+    }
+
+    @Override
+    public boolean isWritable() {
+        return socket != null && socket.isWritable();
+    }
+
     boolean awaitsReply() {
         return socket != null && socket.isOpen() && socket.awaitsReply();
     }
@@ -94,8 +102,7 @@ final class DatagramForwarder {
     /// Adds a datagram, whose `length` bytes the caller must write to the result; null if there is no room.
     @Nullable
     ByteBuf append(int length, DatagramSession from) {
-        boolean writable = socket != null && socket.isWritable();
-        if (hasQueued() && (writable ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
+        if (hasQueued() && (isWritable() ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
             flush();
         }
         // With a spool each queue takes one datagram, as the queues that fill the room are spooled after this round.
@@ -117,6 +124,9 @@ final class DatagramForwarder {
         context.addQueuedBytes((long) length + DatagramQueue.OVERHEAD_BYTES);
         if (spill != null) {
             spill.onAppended(from.key);
+        }
+        if (waited) {
+            context.backlog.onAppended();
         }
         return queue.append(length);
     }
@@ -142,14 +152,16 @@ final class DatagramForwarder {
     }
 
     /// Sends as much as possible, and spools what should not wait.
-    void flush() {
+    @Override
+    public void flush() {
         if (spill != null && templates != null && session != null) {
             templates.adopt(spill.queue(directors()).replayedTemplates, session.key);
         }
         if (!isBehindSpool()) {
             sendQueued();
         }
-        if (context.isCopy && hasQueued() && isTargetDown()) {
+        waited |= hasQueued() && endpoint() == null && !context.hasSpool();
+        if (context.isCopy && hasQueued() && DatagramTargets.isTargetDown(directors())) {
             // They would overflow the receive buffer of the first Director that returns, and be lost uncounted.
             drop(queue.size(), waitCause(), openFailure);
         }
@@ -166,20 +178,21 @@ final class DatagramForwarder {
         }
     }
 
-    /// Whether no Director can be reached from the Device's address.
-    private boolean hasForeignIpVersion() {
-        var device = session == null ? null : session.transparentAddress();
-        var selectable = directors().selectable();
-        return device != null
-                && !selectable.isEmpty()
-                && selectable.stream()
-                        .map(each -> HostLookup.of(each.address().host()).address())
-                        .allMatch(address -> address != null
-                                && address instanceof Inet6Address != device.getAddress() instanceof Inet6Address);
+    /// Flushes without regard to the pace.
+    void flushAtOnce() {
+        endPace();
+        flush();
     }
 
-    private boolean isTargetDown() {
-        return directors().selectable().isEmpty() && !directors().hasUnchecked();
+    private void endPace() {
+        if (waited) {
+            waited = false;
+            context.backlog.remove(this);
+        }
+    }
+
+    private boolean hasForeignIpVersion() {
+        return session != null && DatagramTargets.hasForeignIpVersion(session.transparentAddress(), directors());
     }
 
     private boolean isBehindSpool() {
@@ -213,6 +226,9 @@ final class DatagramForwarder {
             var current = socket;
             if (current != null && sendTemplates(current)) {
                 send(current);
+                if (current.isWritable()) {
+                    return;
+                }
             }
         }
     }
@@ -246,7 +262,14 @@ final class DatagramForwarder {
 
     private void send(DirectorSocket current) {
         while (hasQueued() && current.isWritable()) {
-            int sent = current.write(queue);
+            boolean paced = waited && (exporter == null || !exporter.hasDependentSessions());
+            int sendable = paced ? context.backlog.allowance(this, !hasRoom(0)) : queue.size();
+            if (sendable == 0) {
+                context.backlog.add(this, queue.size(), context.nowNanos - waitingSinceNanos);
+                waitingSinceNanos = context.nowNanos;
+                return;
+            }
+            int sent = current.write(queue, sendable);
             if (sent == DirectorSocket.REJECTED && context.hasSpool()) {
                 // Its size was checked, so the cause may pass: a firewall, a route or a lack of memory.
                 current.close(false);
@@ -254,6 +277,7 @@ final class DatagramForwarder {
             } else if (sent == DirectorSocket.REJECTED) {
                 drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, NOT_SENT);
             } else if (sent > 0) {
+                context.backlog.onSent(this, sent);
                 current.onSent(sent);
                 context.countReceived();
                 context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
@@ -285,7 +309,7 @@ final class DatagramForwarder {
                 open(endpoint);
             }
         }
-        return socket != null && socket.isWritable();
+        return isWritable();
     }
 
     /// A silent Director is selected if no other answers, but a spool is safer.
@@ -299,17 +323,12 @@ final class DatagramForwarder {
         return context.replays ? context.failed != null : isBehindSpool();
     }
 
-    /// A new exporter waits for the first health checks, as its Director may be among those that have had none.
     private @Nullable EndpointHealth pick(DirectorSelector directors) {
         if (session == null || !session.hasTemplates()) {
             return session == null ? directors.pick(Set.of()) : directors.pickFor(session.key.source());
         }
-        long waitNanos =
-                Math.min(FIRST_CHECKS_NANOS, context.settings.queueTimeout().toNanos() / 2);
-        boolean mayWait = context.nowNanos - session.startNanos < waitNanos;
-        return mayWait && directors.hasUnchecked()
-                ? null
-                : ExporterHashing.choose(session.key.source(), directors.selectable());
+        long ageNanos = context.nowNanos - session.startNanos;
+        return DatagramTargets.pickExporter(session.key.source(), ageNanos, context.settings.queueTimeout(), directors);
     }
 
     private void open(EndpointHealth endpoint) {
@@ -404,8 +423,11 @@ final class DatagramForwarder {
         (relayed ? context.counters.repliesRelayed : context.counters.repliesDropped).increment();
     }
 
-    /// Spools what is queued, or drops it for `cause`, and closes its socket.
+    /// Sends what only the pace has held back, spools the rest or drops it for `cause`, and closes its socket.
     void close(RejectionCause cause) {
+        if (waited && endpoint() != null) {
+            flushAtOnce();
+        }
         spill(cause == RejectionCause.SHUTTING_DOWN);
         if (context.replays) {
             remove(queue.size());
@@ -469,6 +491,9 @@ final class DatagramForwarder {
         }
         if (spill != null) {
             spill.onRemoved(count);
+        }
+        if (queue.isEmpty()) {
+            endPace();
         }
         context.addQueuedBytes((long) queue.usedBytes() - before);
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
@@ -48,6 +49,7 @@ public final class DatagramRelayContext {
     final List<Runnable> uncounted = new ArrayList<>();
     /// The forwarders that got datagrams in the current round of reading.
     final List<DatagramForwarder> unflushed = new ArrayList<>();
+    final QueueBacklog backlog;
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
     /// The last datagrams of sockets that are closed; with a spool, those that cannot be sent again.
@@ -117,6 +119,7 @@ public final class DatagramRelayContext {
         this.reader = buffers.reader();
         this.writer = buffers.writer();
         this.ticker = ticker;
+        this.backlog = new QueueBacklog(Timers.on(eventLoop), ticker, this::handle);
         this.callbacks = callbacks;
         this.messages = messages;
         this.counters = counters;

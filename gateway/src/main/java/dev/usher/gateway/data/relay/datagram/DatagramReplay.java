@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// Replays a queue of datagrams at a pace. Nothing confirms them, so they stay in the spool for as long as it takes to
 /// notice that a Director has failed, and are sent again if one does. *Confined to one event loop.*
 final class DatagramReplay implements QueueReplay {
-    private static final Duration STEP = Duration.ofMillis(1);
-
     /// Enough for a closed port to be reported.
     private static final long KEEP_NANOS_MIN = Duration.ofSeconds(1).toNanos();
 
@@ -157,7 +155,7 @@ final class DatagramReplay implements QueueReplay {
             scheduled = true;
             Timers.on(context.eventLoop)
                     .after(
-                            STEP,
+                            ReplayPace.STEP,
                             () -> reader.eventLoop.execute(() -> {
                                 scheduled = false;
                                 reader.wake();

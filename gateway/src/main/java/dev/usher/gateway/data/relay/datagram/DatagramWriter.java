@@ -27,14 +27,16 @@ final class DatagramWriter {
 
     /// Sends the first datagrams of `queue` to the peer of `socket`; they stay in the queue.
     ///
+    /// @param countMax how many at most
     /// @param segmented whether GSO may be used
     /// @return how many datagrams were sent, or the negative `errno`
-    int write(UdpSocket socket, DatagramQueue queue, boolean segmented) {
+    int write(UdpSocket socket, DatagramQueue queue, int countMax, boolean segmented) {
+        int size = Math.min(queue.size(), countMax);
         int messages = 0;
         int next = 0;
         int end = 0;
-        while (next < queue.size() && messages < BATCH && end + DATAGRAM_BYTES_MAX <= PAYLOAD_BYTES) {
-            int count = segmented ? segments(queue, next) : 1;
+        while (next < size && messages < BATCH && end + DATAGRAM_BYTES_MAX <= PAYLOAD_BYTES) {
+            int count = segmented ? segments(queue, next, size - next) : 1;
             int length = (count - 1) * queue.length(next) + queue.length(next + count - 1);
             vector.setPayload(messages, end, length);
             vector.setLengths(messages, 0, count == 1 ? 0 : SEGMENT_CONTROL_BYTES);
@@ -67,12 +69,12 @@ final class DatagramWriter {
 
     /// How many datagrams from `first` on can be one packet: all have the same size, except that the last may be
     /// shorter.
-    private static int segments(DatagramQueue queue, int first) {
+    private static int segments(DatagramQueue queue, int first, int countMax) {
         int size = queue.length(first);
         if (size == 0 || size > SEGMENT_BYTES_MAX) {
             return 1;
         }
-        int limit = Math.min(queue.size() - first, Math.min(SEGMENTS_MAX, DATAGRAM_BYTES_MAX / size));
+        int limit = Math.min(countMax, Math.min(SEGMENTS_MAX, DATAGRAM_BYTES_MAX / size));
         int count = 1;
         while (count < limit && queue.length(first + count) == size) {
             count++;

@@ -81,19 +81,19 @@ final class DirectorSocket {
         return !address.equals(host.address());
     }
 
-    /// Sends the first datagrams of `queue`, which stay there.
+    /// Sends up to `countMax` of the first datagrams of `queue`, which stay there.
     ///
     /// @return how many; 0 if the socket is no longer writable; or [#REJECTED]
-    int write(DatagramQueue queue) {
-        int result = context.writer.write(socket, queue, segmented);
+    int write(DatagramQueue queue, int countMax) {
+        int result = context.writer.write(socket, queue, countMax, segmented);
         if (isOtherError(result)) {
             // The error may be that of an earlier datagram, which was too long for the path.
-            result = context.writer.write(socket, queue, segmented);
+            result = context.writer.write(socket, queue, countMax, segmented);
         }
         if (isOtherError(result) && segmented) {
             // The route has a small MTU, or its interface computes no checksums.
             segmented = false;
-            result = context.writer.write(socket, queue, false);
+            result = context.writer.write(socket, queue, countMax, false);
         }
         if (result == -LinuxConstants.EAGAIN) {
             blocked = true;

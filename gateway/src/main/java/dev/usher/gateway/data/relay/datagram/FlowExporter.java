@@ -72,7 +72,7 @@ final class FlowExporter {
         lastNanos = context.nowNanos;
         if (!session.equals(latest)) {
             if (latest != null && hasTemplates()) {
-                forwarder(latest).flush();
+                forwarder(latest).flushAtOnce();
             }
             latest = session;
             sessions.addLast(session);
@@ -92,6 +92,11 @@ final class FlowExporter {
     /// Whether any of its data needs templates.
     boolean hasTemplates() {
         return !domains.isEmpty();
+    }
+
+    /// Whether the data of one session may need what another has queued.
+    boolean hasDependentSessions() {
+        return hasTemplates() && sessions.size() > 1;
     }
 
     Collection<DatagramSession> sessions() {

@@ -1,10 +1,14 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Says how many spooled datagrams may be sent now. UDP has no back-pressure, so the only sign of what Directors can
-/// take is what Devices have sent. *Confined to one event loop.*
+/// Says how many datagrams of a backlog, spooled or in memory, may be sent now. UDP has no back-pressure, so the only
+/// sign of what Directors can take is what Devices have sent. *Confined to one event loop.*
 final class ReplayPace {
+    /// How often a sender asks.
+    static final Duration STEP = Duration.ofMillis(1);
+
     /// A collector with the kernel's default receive buffer takes this, even if it pauses for half a second.
     private static final double RATE_MIN = 500;
 
@@ -66,6 +70,15 @@ final class ReplayPace {
         credit = Math.min(credit + rate * seconds, 1 + burst);
         appendedAtRefill = appendedNow;
         creditNanos = nowNanos;
+    }
+
+    int available() {
+        return (int) credit;
+    }
+
+    /// @param datagrams at most [#available]
+    void take(int datagrams) {
+        credit -= datagrams;
     }
 
     boolean tryTake() {

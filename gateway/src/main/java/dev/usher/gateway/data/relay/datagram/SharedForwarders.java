@@ -49,7 +49,8 @@ final class SharedForwarders {
         all().forEach(forwarder -> forwarder.check(selectable));
         boolean idle = context.nowNanos - lastUseNanos
                 >= context.listener.timeouts().idle().toNanos();
-        if (idle || !selectable.equals(endpoints) || isMisassigned()) {
+        boolean outdated = idle || !selectable.equals(endpoints) || isMisassigned();
+        if (outdated && active.stream().noneMatch(DatagramForwarder::hasWaited)) {
             // What waits must not be overtaken by the datagrams of their successors.
             active.forEach(forwarder -> forwarder.spill(false));
             replaced.addAll(active);

@@ -172,7 +172,7 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
             sequence.markStarted();
         }
         while (!unsent.isEmpty() && socket.isWritable()) {
-            int sent = socket.write(unsent);
+            int sent = socket.write(unsent, unsent.size());
             if (sent == DirectorSocket.REJECTED) {
                 request();
                 unsent.clear();

@@ -1,0 +1,39 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.state.EndpointHealth;
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Says which Directors can get datagrams.
+final class DatagramTargets {
+    private static final long FIRST_CHECKS_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private DatagramTargets() {}
+
+    /// A new exporter waits for the first health checks, as its Director may be among those that have had none.
+    static @Nullable EndpointHealth pickExporter(
+            IpAddress source, long ageNanos, Duration queueTimeout, DirectorSelector directors) {
+        boolean mayWait = ageNanos < Math.min(FIRST_CHECKS_NANOS, queueTimeout.toNanos() / 2);
+        return mayWait && directors.hasUnchecked() ? null : ExporterHashing.choose(source, directors.selectable());
+    }
+
+    /// Whether no Director can be reached from the Device's address.
+    static boolean hasForeignIpVersion(@Nullable InetSocketAddress device, DirectorSelector directors) {
+        var selectable = directors.selectable();
+        return device != null
+                && !selectable.isEmpty()
+                && selectable.stream()
+                        .map(each -> HostLookup.of(each.address().host()).address())
+                        .allMatch(address -> address != null
+                                && address instanceof Inet6Address != device.getAddress() instanceof Inet6Address);
+    }
+
+    static boolean isTargetDown(DirectorSelector directors) {
+        return directors.selectable().isEmpty() && !directors.hasUnchecked();
+    }
+}
