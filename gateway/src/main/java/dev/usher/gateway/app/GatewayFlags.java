@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.JsonToYaml;
@@ -8,14 +9,17 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAddress;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -231,12 +235,13 @@ final class GatewayFlags {
 
     private JsonObject pool() {
         var check = Objects.requireNonNullElse(healthCheck, healthPath == null ? "tcp" : "http");
+        var seen = new HashSet<DirectorName>();
         var pool = JsonObject.of("name", POOL.value(), "type", "pool")
                 .put(
                         "directors",
                         directors.stream()
                                 .map(TypedText::strip)
-                                .map(this::director)
+                                .map(text -> director(text, seen))
                                 .toList())
                 .put(
                         "health",
@@ -254,23 +259,29 @@ final class GatewayFlags {
     }
 
     /// The short form has no place for a second port.
-    private Object director(String text) {
+    private Object director(String text, Set<DirectorName> seen) {
         try {
             DirectorAddress.requireOnlyAddress(text);
         } catch (IllegalArgumentException problem) {
             throw new IllegalArgumentException("--to: " + problem.getMessage(), problem);
         }
+        HostAndPort address;
+        DirectorName name;
         try {
-            var address = DirectorAddress.parse(text);
-            var name = PoolKeys.director(POOL, address, ServiceName.DEFAULT).name();
-            return healthPort == null
-                    ? address.toString()
-                    : JsonObject.of("name", name.value(), "address", address.host())
-                            .put("services", JsonObject.of(service(), address.port(), "health", healthPort));
+            address = DirectorAddress.parse(text);
+            name = PoolKeys.director(POOL, address, ServiceName.DEFAULT).name();
         } catch (IllegalArgumentException problem) {
             throw new IllegalArgumentException(
                     "--to: " + text + " (expected: " + DirectorAddress.EXPECTED + ")", problem);
         }
+        if (!seen.add(name)) {
+            throw new IllegalArgumentException(
+                    "--to: " + text + " (expected: each Director once; the list has " + address + " already)");
+        }
+        return healthPort == null
+                ? address.toString()
+                : JsonObject.of("name", name.value(), "address", address.host())
+                        .put("services", JsonObject.of(service(), address.port(), "health", healthPort));
     }
 
     private static @Nullable String absolute(@Nullable Path file) {

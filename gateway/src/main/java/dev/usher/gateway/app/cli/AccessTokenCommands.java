@@ -1,6 +1,5 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -67,7 +65,6 @@ public final class AccessTokenCommands {
 
         @Option(
                 names = "--attribute",
-                preprocessor = TypedArguments.CommaList.class,
                 paramLabel = "NAME=VALUE",
                 description = "An attribute, such as tenant=acme; may be repeated.")
         private List<String> attributes = new ArrayList<>();
@@ -86,20 +83,25 @@ public final class AccessTokenCommands {
 
         /// @param ownAttributes as `NAME=VALUE`; they go before those of the options
         final JsonObject body(String name, List<String> ownAttributes) {
+            requireValue("--listener", listeners);
+            requireValue("--source", sources);
             var body = new JsonObject()
                     .put("name", name)
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
-            // A value may have commas, so only one before NAME= begins the next attribute.
-            var given = attributes.stream()
-                    .flatMap(text -> Stream.of(text.split(", *(?=" + NameSyntax.REGEX + "=)", -1)))
-                    .toList();
-            var all = byName("--attribute", given).mergeIn(byName("attribute of " + name, ownAttributes));
+            var all = byName("--attribute", attributes).mergeIn(byName("attribute of " + name, ownAttributes));
             if (!all.isEmpty()) {
                 body.put("attributes", all);
             }
             return bytesPerSecond == null ? body : body.put("bytes_per_second", bytesPerSecond);
+        }
+
+        /// A list of nothing but commas, as from empty variables, must not make a token valid everywhere.
+        private void requireValue(String flag, List<String> values) {
+            if (values.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption(flag)) {
+                throw wrongUsage(flag + ": , (expected: at least one value)");
+            }
         }
 
         private JsonObject byName(String field, List<String> pairs) {

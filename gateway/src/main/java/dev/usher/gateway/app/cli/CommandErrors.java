@@ -6,6 +6,7 @@ import dev.usher.foundation.configreader.ConfigMistakeWording;
 import dev.usher.gateway.app.client.AdminApiException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +35,8 @@ public final class CommandErrors {
 
     private static final Pattern KEY = Pattern.compile("(?<![\\w.-])([a-z_]+): (accepted|true)?");
 
+    private static final Pattern DASHED = Pattern.compile("-?([\\p{Pd}−&&[^-]])[\\p{Pd}−]?(\\w[\\w-]*)");
+
     private CommandErrors() {}
 
     /// Prints the mistake, and one line on what to do. Returns the exit code.
@@ -42,8 +45,11 @@ public final class CommandErrors {
         var message = String.valueOf(problem.getMessage())
                 .replaceFirst("^Invalid value for (?:option '([^']+)'[^:]*|positional [^(]*\\((\\w+)\\)):", "$1$2:");
         var hint = "";
+        var pasted = describePastedDash(command.getCommandSpec(), words);
         // A mistyped flag explains more than the required flag that is missing because of it.
-        if (!command.getUnmatchedArguments().isEmpty()) {
+        if (pasted != null) {
+            message = pasted;
+        } else if (!command.getUnmatchedArguments().isEmpty()) {
             var word = command.getUnmatchedArguments().getFirst().replaceFirst("=.*", "");
             boolean flag = word.startsWith("-");
             var known = flag
@@ -58,6 +64,24 @@ public final class CommandErrors {
         command.getErr().println(escapeLine(message));
         command.getErr().println(hint + "See '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return BaseCommand.USAGE;
+    }
+
+    /// Finds a flag whose hyphens a web page or word processor has turned into a dash; null if there is none.
+    private static @Nullable String describePastedDash(CommandSpec command, List<String> words) {
+        for (var word : words) {
+            var typed = DASHED.matcher(word);
+            var option = typed.lookingAt() ? command.findOption(typed.group(2)) : null;
+            if (option != null) {
+                int dash = typed.group(1).codePointAt(0);
+                return "%s: has U+%04X %s (expected: %s, with plain hyphens)"
+                        .formatted(
+                                typed.group(),
+                                dash,
+                                String.valueOf(Character.getName(dash)).toLowerCase(Locale.ROOT),
+                                (typed.group(2).length() == 1 ? "-" : "--") + typed.group(2));
+            }
+        }
+        return null;
     }
 
     /// Refuses a word that belongs to no flag. If it follows a flag with several values, shows how to write the list.

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,7 +25,6 @@ abstract class ManifestCommand extends ApiCommand {
     @Option(
             names = {"-f", "--file"},
             required = true,
-            preprocessor = TypedArguments.CommaList.class,
             paramLabel = "FILE",
             description = "YAML as usher export prints it, or - for standard input; may be repeated.")
     private List<Path> files = new ArrayList<>();
@@ -38,7 +36,7 @@ abstract class ManifestCommand extends ApiCommand {
 
     final List<PlannedChange> plan(AdminApiClient client) throws IOException {
         var documents = new ArrayList<YamlDocument>();
-        for (var file : files.stream().flatMap(ManifestCommand::split).toList()) {
+        for (var file : files) {
             boolean input = file.toString().equals("-");
             try (var in = input ? context().terminal().in() : ConfigReader.decode(Files.newInputStream(file))) {
                 documents.add(new YamlDocument(
@@ -54,13 +52,6 @@ abstract class ManifestCommand extends ApiCommand {
         return new ManifestPlanner(
                         client, ManifestEntry.of(documents), context().ticker(), this::note)
                 .plan(Map.of());
-    }
-
-    /// The name of a file may have a comma.
-    private static Stream<Path> split(Path word) {
-        return Files.exists(word)
-                ? Stream.of(word)
-                : Stream.of(word.toString().split(" *, *", -1)).map(Path::of);
     }
 
     static String difference(List<PlannedChange> changes) {

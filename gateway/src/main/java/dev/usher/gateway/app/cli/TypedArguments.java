@@ -22,19 +22,38 @@ import picocli.CommandLine.TypeConversionException;
 /// Lets all commands read numbers, durations and paths as the configuration file does.
 public final class TypedArguments {
 
-    /// For each flag with several values. Joins `a, b`, which the shell has split, and drops spaces around commas.
+    /// For each flag with several values, none of which can have a comma. Joins `a, b`, which the shell has split, and
+    /// drops spaces around commas.
     public static final class CommaList implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
-            while (words.size() > 1 && continues(words.peek(), words.get(words.size() - 2))) {
+            while (words.size() > 1
+                    && continues(words.peek(), words.get(words.size() - 2))
+                    && hasSpareWord(words, command)) {
                 words.push(words.pop() + words.pop());
             }
-            if (!words.isEmpty() && flag.splitRegex().equals(",")) {
+            if (!words.isEmpty()) {
                 words.push(Stream.of(words.pop().split(",", -1))
                         .map(TypedText::strip)
                         .collect(Collectors.joining(",")));
             }
             return false;
+        }
+
+        /// In `--directors a,b, NAME` the command needs the last word. The top of `words` is the flag's value.
+        private static boolean hasSpareWord(Stack<String> words, CommandSpec command) {
+            long spare = -command.positionalParameters().stream()
+                    .filter(each ->
+                            each.required() && each.originalStringValues().isEmpty())
+                    .count();
+            for (int i = words.size() - 2; i >= 0; i--) {
+                var before = command.optionsMap().get(words.get(i + 1));
+                if (!words.get(i).startsWith("-")
+                        && (before == null || before.arity().min() == 0)) {
+                    spare++;
+                }
+            }
+            return spare > 0;
         }
 
         private static boolean continues(String word, String next) {

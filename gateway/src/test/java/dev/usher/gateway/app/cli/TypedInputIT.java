@@ -16,20 +16,57 @@ class TypedInputIT extends CommandFixture {
     }
 
     @Test
-    void eachFlagWithSeveralValuesTakesACommaList() throws IOException {
-        var token = json("create token t --cluster made --source 10.0.0.1,10.0.0.2, 10.0.0.3"
-                + " --attribute tenant=a,b,site=c");
+    void eachFlagWhoseValuesHaveNoCommaTakesAList() throws IOException {
+        var token = json("create token t --cluster made --source 10.0.0.1,10.0.0.2, 10.0.0.3");
         var director = json("create director spare --service http=80, grpc=81");
         var one = Files.writeString(folder.resolve("one.yaml"), "devices: [{name: one, type: x}]");
         var two = Files.writeString(folder.resolve("two.yaml"), "devices: [{name: two, type: x}]");
-        run("apply -f " + one + "," + two).ok();
+        run("apply -f " + one + " -f " + two).ok();
 
         assertThat(token.getJsonArray("sources")).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
-        assertThat(token.getJsonObject("attributes")).isEqualTo(JsonObject.of("tenant", "a,b", "site", "c"));
         assertThat(director.getJsonObject("services")).isEqualTo(JsonObject.of("http", 80, "grpc", 81));
         assertThat(json("get devices one,two").getJsonArray("items")).hasSize(2);
         assertThat(run("create token u --cluster made --listener no,such").failed(1))
                 .doesNotContain("no,such");
+    }
+
+    @Test
+    void aValueThatMayHaveACommaStaysWhole() {
+        assertThat(json("create token --attribute dn=cn=a,ou=b --attribute end=x, t --cluster made")
+                        .getJsonObject("attributes"))
+                .isEqualTo(JsonObject.of("dn", "cn=a,ou=b", "end", "x,"));
+        run("import tokens --cluster made -f - --attribute sel=a=1,b=2", "old sha256:" + "7c".repeat(32))
+                .ok();
+        assertThat(run("get token old --cluster made -o json").ok()).contains("a=1,b=2");
+        assertThat(run("apply -f a.yaml,b.yaml").failed(2)).contains("--file: a.yaml,b.yaml");
+    }
+
+    @Test
+    void aListThatEndsWithACommaLeavesTheNameAfterIt() {
+        run("create pool --directors 127.0.0.9:80,127.0.0.9:81, first -o json").ok();
+        run("create pool --directors 127.0.0.9:82, 127.0.0.9:83, second").ok();
+
+        assertThat(run("get directors").ok()).contains("first-127.0.0.9-81", "second-127.0.0.9-83");
+    }
+
+    @Test
+    void aListOfOnlyCommasMakesNoTokenThatIsValidEverywhere() {
+        assertThat(run("create token t --cluster made --source ,").failed(2)).contains("--source: ,");
+        assertThat(run("create token t --cluster made --listener ,").failed(2)).contains("--listener: ,");
+    }
+
+    @Test
+    void aPastedDashIsNamed() {
+        assertThat(run("gateway –listen :1 –to a:1").failed(2)).contains("–listen", "U+2013", "--listen");
+        assertThat(run("gateway --listen :1 —to=a:1").failed(2)).contains("U+2014", "--to");
+        assertThat(run("get directors –o json").failed(2)).contains("U+2013", "expected: -o");
+    }
+
+    @Test
+    void aDirectorThatIsGivenTwiceIsRefusedByItsFlag() {
+        assertThat(run("gateway --print --listen :1 --to a:1,http://A:1/").failed(2))
+                .contains("--to: http://A:1/ (expected: each Director once")
+                .doesNotContain("clusters[0]");
     }
 
     @Test
