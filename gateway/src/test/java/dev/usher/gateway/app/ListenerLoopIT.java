@@ -76,6 +76,60 @@ class ListenerLoopIT {
         }
     }
 
+    @Test
+    @Tag("soak")
+    void trafficReturnsToAListenerIfItThenTakesAnotherRoute(@TempDir Path folder) throws IOException {
+        var ports = new LocalPorts();
+        int port = ports.findFree();
+        int datagrams = ports.findFree();
+        try (var collector = StubDirector.answering("collector");
+                var gateway = GatewayProcess.startNamed(
+                        "it",
+                        folder,
+                        ports,
+                        "{ready_delay: 0s}",
+                        """
+                        store:
+                        listeners:
+                          - name: web
+                            address: 127.0.0.1:%1$d
+                            routes:
+                              - {match: {header: {x-stage: two}}, target: {cluster: out}}
+                              - {target: {cluster: again}}
+                          - name: in
+                            protocol: udp
+                            address: 127.0.0.1:%3$d
+                            routes:
+                              - {match: {device_cluster: last}, target: {cluster: last}}
+                              - {target: {cluster: self}}
+                        clusters:
+                          - {name: out, directors: [127.0.0.1:%2$d], health: {healthy_after: 1}}
+                          - {name: last, directors: [127.0.0.2:%3$d]}
+                          - name: self
+                            type: pool
+                            directors: [{name: own, address: 127.0.0.1, services: {default: %3$d, up: %1$d}}]
+                            health: {service: up, healthy_after: 1}
+                        """.formatted(port, collector.port(), datagrams),
+                        Map.of())) {
+            var api = gateway.awaitReady().adminApi();
+            var created = api.post("/api/v1/clusters", """
+                    {"name": "again", "directors": ["127.0.0.1:%d"],
+                     "services": {"default": {"headers": {"set": {"X-Stage": "two"}}}}}""".formatted(port));
+            assertThat(created.status()).as(created.body()).isEqualTo(201);
+            Eventually.holds("a request passes twice", LIMIT, () -> EdgeGateway.status(port) == 200);
+
+            Eventually.holds("datagrams would loop", LIMIT, () -> isLooping(api));
+            var device = api.post("/api/v1/devices", """
+                    {"name": "gateway", "type": "relay", "address": "127.0.0.1", "cluster": "last"}""");
+            assertThat(device.status()).as(device.body()).isEqualTo(201);
+            Eventually.holds("the Device's route ends the chain", LIMIT, () -> !isLooping(api));
+        }
+    }
+
+    private static boolean isLooping(AdminApi api) {
+        return api.get("/api/v1/directors/own").body().contains(REASON);
+    }
+
     private static void awaitEjected(AdminApi api, String director) {
         Eventually.holds(director + " passes its checks and is out of rotation", LIMIT, () -> {
             var body = api.get("/api/v1/directors/" + director).body();

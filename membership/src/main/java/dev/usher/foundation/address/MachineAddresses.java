@@ -1,6 +1,7 @@
 package dev.usher.foundation.address;
 
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -13,11 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The addresses at which this machine reaches itself. *Immutable.*
 public record MachineAddresses(Set<InetAddress> ofInterfaces) {
-    private static final Set<InetAddress> LOCALHOST =
-            Set.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"));
+    private static final InetAddress LOCALHOST_V4 = InetAddress.ofLiteral("127.0.0.1");
+    private static final InetAddress LOCALHOST_V6 = InetAddress.ofLiteral("::1");
+    private static final Set<InetAddress> LOCALHOST = Set.of(LOCALHOST_V4, LOCALHOST_V6);
 
     /// Asks the system. Without its answer only the loopback addresses are known.
     public static MachineAddresses read() {
@@ -39,6 +42,21 @@ public record MachineAddresses(Set<InetAddress> ofInterfaces) {
                     || ofInterfaces.contains(destination);
         }
         return destination.isAnyLocalAddress() ? LOCALHOST.contains(bound) : destination.equals(bound);
+    }
+
+    /// The address from which this machine sends to `destination`, which is one of its own.
+    public static InetAddress sourceFor(InetAddress destination) {
+        if (destination.isLoopbackAddress() || destination.isAnyLocalAddress()) {
+            return destination instanceof Inet4Address ? LOCALHOST_V4 : LOCALHOST_V6;
+        }
+        return destination;
+    }
+
+    /// All addresses from which this machine may send to its socket that is bound to `bound`.
+    public Stream<InetAddress> sourcesFor(InetAddress bound) {
+        var others = bound.isAnyLocalAddress() ? ofInterfaces.stream() : Stream.of(bound);
+        return Stream.concat(LOCALHOST.stream(), others.map(MachineAddresses::sourceFor))
+                .distinct();
     }
 
     /// Looks hosts up once, and logs nothing. A host without an answer is left out. Blocks.

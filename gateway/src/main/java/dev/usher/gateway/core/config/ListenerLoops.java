@@ -2,14 +2,16 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.MachineAddresses;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -21,21 +23,51 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the Directors through which traffic would return to a listener that it has passed. Files, the API and the
-/// running gateway all use this rule. A Director may be a listener of this gateway as long as no cycle results.
-/// The conditions of routes are not considered. *Immutable.*
+/// Finds the Directors through which traffic would go round among the listeners. Files, the API and the running gateway
+/// all use this rule. A Director may be a listener of this gateway unless the traffic that a route sends there keeps
+/// returning to that route, which [ChainedTraffic] tells from the routes' conditions. *Immutable.*
 public final class ListenerLoops {
-    private final List<ListenerSettings> listeners;
+    /// A search that visits more routes finds no loop.
+    private static final int VISITS_MAX = 10_000;
 
-    /// The listeners that send to each target. Only targets with the port number of a listener are here.
-    private final Map<Target, List<ListenerSettings>> senders = new LinkedHashMap<>();
+    private final List<ListenerSettings> listeners;
+    private final Function<ListenerName, @Nullable Map<IpAddress, ClusterName>> devices;
+
+    /// The routes that send to each target. Only targets with the port number of a listener are here.
+    private final Map<Target, List<Route>> senders = new LinkedHashMap<>();
+
+    private final Map<ServiceTarget, ServiceSettings> services = new HashMap<>();
+
+    /// What the rule needs of a cluster that takes traffic.
+    public record Members(List<DirectorSettings> directors, ClusterPolicies policies) {}
+
+    /// @param listener its position among the listeners
+    private record Route(int listener, int index) {}
+
+    /// A way from a route to a listener.
+    ///
+    /// @param receiver its position among the listeners
+    /// @param bound the address of `receiver`
+    /// @param source the address from which the gateway sends
+    private record Hop(Route route, Target target, int receiver, InetAddress bound, InetAddress source) {
+        boolean isTaken(List<InetAddress> addresses, MachineAddresses machine) {
+            for (var address : addresses) {
+                if (machine.arrives(address, bound)
+                        && MachineAddresses.sourceFor(address).equals(source)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private record Visit(Route route, ChainedTraffic traffic) {}
 
     /// One service of one Director.
     public record Target(ServiceTarget service, DirectorSettings director, int port) {
@@ -46,7 +78,7 @@ public final class ListenerLoops {
 
     /// The listeners that one target must not be. *Immutable.*
     public static final class Check {
-        private record Forbidden(InetAddress bound, String problem) {}
+        private record Forbidden(Hop hop, String problem) {}
 
         private final MachineAddresses machine;
         private final List<Forbidden> forbidden;
@@ -58,31 +90,42 @@ public final class ListenerLoops {
 
         /// Describes the loop if the target has these addresses; null if there is none. Cheap enough for each request.
         public @Nullable String problem(List<InetAddress> addresses) {
-            for (var listener : forbidden) {
-                for (var address : addresses) {
-                    if (machine.arrives(address, listener.bound)) {
-                        return listener.problem;
-                    }
+            for (var each : forbidden) {
+                if (each.hop.isTaken(addresses, machine)) {
+                    return each.problem;
                 }
             }
             return null;
         }
     }
 
-    /// @param directors of a cluster; none if it takes no traffic
-    public ListenerLoops(List<ListenerSettings> listeners, Function<ClusterName, List<DirectorSettings>> directors) {
+    /// @param clusters null for a cluster that takes no traffic
+    /// @param devices the clusters of the Devices that a listener routes by; null if they are not known
+    public ListenerLoops(
+            List<ListenerSettings> listeners,
+            Function<ClusterName, @Nullable Members> clusters,
+            Function<ListenerName, @Nullable Map<IpAddress, ClusterName>> devices) {
         this.listeners = listeners;
+        this.devices = devices;
         for (var listener : listeners) {
-            for (var service : RoutingRule.servicesOf(listener.routes()).stream()
-                    .distinct()
-                    .toList()) {
-                for (var director : directors.apply(service.cluster())) {
-                    var port = director.services().get(service.service());
-                    if (port != null && !listenersAt(port, listener).isEmpty()) {
-                        senders.computeIfAbsent(new Target(service, director, port), _ -> new ArrayList<>())
-                                .add(listener);
+            for (int i = 0; i < listener.routes().size(); i++) {
+                for (var service : listener.routes().get(i).target().services().toList()) {
+                    var cluster = clusters.apply(service.cluster());
+                    if (cluster != null) {
+                        addTargets(listener, i, service, cluster);
                     }
                 }
+            }
+        }
+    }
+
+    private void addTargets(ListenerSettings listener, int route, ServiceTarget service, Members cluster) {
+        services.put(service, cluster.policies.services().getOrDefault(service.service(), ServiceSettings.DEFAULT));
+        for (var director : cluster.directors) {
+            var port = director.services().get(service.service());
+            if (port != null && !listenersAt(port, listener).isEmpty()) {
+                senders.computeIfAbsent(new Target(service, director, port), _ -> new ArrayList<>())
+                        .add(new Route(listeners.indexOf(listener), route));
             }
         }
     }
@@ -100,8 +143,10 @@ public final class ListenerLoops {
                 listeners,
                 name -> clusters.stream()
                         .filter(cluster -> cluster.enabled() && cluster.name().equals(name))
-                        .flatMap(cluster -> cluster.directors().stream())
-                        .toList());
+                        .map(cluster -> new Members(cluster.directors(), cluster.policies()))
+                        .findFirst()
+                        .orElse(null),
+                _ -> null);
         if (loops.senders.keySet().stream().noneMatch(isNew)) {
             return Map.of();
         }
@@ -132,52 +177,92 @@ public final class ListenerLoops {
     /// @param addresses those that a host has now
     public Map<Target, Check> checks(
             Comparator<Target> order, Function<String, List<InetAddress>> addresses, MachineAddresses machine) {
-        var sendsTo = new HashMap<ListenerName, Set<ListenerName>>();
+        var taken = new HashMap<Route, List<Hop>>();
         for (var target : senders.keySet().stream().sorted(order).toList()) {
-            var now = addresses.apply(target.host());
-            if (check(target, sendsTo, addresses, machine).problem(now) == null) {
-                forEachPair(target, addresses, (sender, receiver, bound) -> {
-                    if (now.stream().anyMatch(address -> machine.arrives(address, bound))) {
-                        sendsTo.computeIfAbsent(sender, _ -> new HashSet<>()).add(receiver);
-                    }
-                });
+            var hops = hops(target, addresses, machine).stream()
+                    .filter(hop -> hop.isTaken(addresses.apply(target.host()), machine))
+                    .toList();
+            hops.forEach(hop ->
+                    taken.computeIfAbsent(hop.route, _ -> new ArrayList<>()).add(hop));
+            if (hops.stream().anyMatch(hop -> loops(hop, taken))) {
+                taken.values().forEach(ofRoute -> ofRoute.removeAll(hops));
             }
         }
         var checks = new LinkedHashMap<Target, Check>();
-        senders.keySet().forEach(target -> checks.put(target, check(target, sendsTo, addresses, machine)));
+        for (var target : senders.keySet()) {
+            var forbidden = hops(target, addresses, machine).stream()
+                    .filter(hop -> loops(hop, taken))
+                    .map(hop -> new Check.Forbidden(hop, describe(hop)))
+                    .toList();
+            checks.put(target, new Check(machine, forbidden));
+        }
         return checks;
     }
 
-    private Check check(
-            Target target,
-            Map<ListenerName, Set<ListenerName>> sendsTo,
-            Function<String, List<InetAddress>> addresses,
-            MachineAddresses machine) {
-        var forbidden = new ArrayList<Check.Forbidden>();
-        forEachPair(target, addresses, (sender, receiver, bound) -> {
-            if (reaches(receiver, sender, sendsTo)) {
-                var problem = HostAndPort.format(target.host(), target.port) + " is this gateway's own listener "
-                        + receiver + (receiver.equals(sender) ? "" : ", which leads back to listener " + sender)
-                        + ", so traffic would loop";
-                forbidden.add(new Check.Forbidden(bound, problem));
-            }
-        });
-        return new Check(machine, List.copyOf(forbidden));
+    private String describe(Hop hop) {
+        var sender = listeners.get(hop.route.listener).name();
+        var receiver = listeners.get(hop.receiver).name();
+        return HostAndPort.format(hop.target.host(), hop.target.port) + " is this gateway's own listener "
+                + receiver + (receiver.equals(sender) ? "" : ", which leads back to listener " + sender)
+                + ", so traffic would loop";
     }
 
-    private interface PairAction {
-        void accept(ListenerName sender, ListenerName receiver, InetAddress bound);
-    }
-
-    /// Pairs each listener that sends to `target` with each that has its port. A name is bound at its IPv4 address.
-    private void forEachPair(Target target, Function<String, List<InetAddress>> addresses, PairAction action) {
-        for (var sender : senders.getOrDefault(target, List.of())) {
-            for (var receiver : listenersAt(target.port, sender)) {
+    /// The ways that `target` opens with any address. A listener with a name is bound at its IPv4 address.
+    private List<Hop> hops(Target target, Function<String, List<InetAddress>> addresses, MachineAddresses machine) {
+        var hops = new ArrayList<Hop>();
+        for (var route : senders.getOrDefault(target, List.of())) {
+            for (var receiver : listenersAt(target.port, listeners.get(route.listener))) {
                 addresses.apply(receiver.address().host()).stream()
                         .min(Comparator.comparing(Inet6Address.class::isInstance))
-                        .ifPresent(bound -> action.accept(sender.name(), receiver.name(), bound));
+                        .ifPresent(bound -> machine.sourcesFor(bound)
+                                .forEach(source ->
+                                        hops.add(new Hop(route, target, listeners.indexOf(receiver), bound, source))));
             }
         }
+        return hops;
+    }
+
+    /// Traffic must return twice, as its first round may change it so that it leaves in the second.
+    private boolean loops(Hop hop, Map<Route, List<Hop>> taken) {
+        var entering = ChainedTraffic.taking(listeners.get(hop.route.listener), hop.route.index);
+        return !returning(hop, returning(hop, List.of(entering), taken), taken).isEmpty();
+    }
+
+    /// What comes back to the route of `first`, of the traffic that leaves by `first`.
+    private List<ChainedTraffic> returning(Hop first, List<ChainedTraffic> leaving, Map<Route, List<Hop>> taken) {
+        var returned = new ArrayList<ChainedTraffic>();
+        var seen = new HashSet<Visit>();
+        var open = new ArrayDeque<Visit>();
+        leaving.forEach(traffic -> open.addAll(follow(first, traffic)));
+        while (!open.isEmpty() && seen.size() < VISITS_MAX) {
+            var visit = open.pop();
+            if (!seen.add(visit)) {
+                continue;
+            }
+            if (visit.route.equals(first.route)) {
+                returned.add(visit.traffic);
+            } else {
+                taken.getOrDefault(visit.route, List.of()).forEach(hop -> open.addAll(follow(hop, visit.traffic)));
+            }
+        }
+        return returned;
+    }
+
+    private List<Visit> follow(Hop hop, ChainedTraffic traffic) {
+        var receiver = listeners.get(hop.receiver);
+        var service = services.getOrDefault(hop.target.service, ServiceSettings.DEFAULT);
+        return traffic
+                .relayed(
+                        listeners.get(hop.route.listener),
+                        service,
+                        hop.target.host(),
+                        IpAddress.of(hop.source),
+                        receiver)
+                .routedBy(receiver, devices.apply(receiver.name()))
+                .entrySet()
+                .stream()
+                .map(routed -> new Visit(new Route(hop.receiver, routed.getKey()), routed.getValue()))
+                .toList();
     }
 
     private List<ListenerSettings> listenersAt(int port, ListenerSettings sender) {
@@ -188,16 +273,5 @@ public final class ListenerLoops {
 
     private static boolean isUdp(ListenerSettings listener) {
         return listener.protocol() instanceof UdpListenerSettings;
-    }
-
-    private static boolean reaches(ListenerName from, ListenerName to, Map<ListenerName, Set<ListenerName>> sendsTo) {
-        var seen = new HashSet<>(List.of(from));
-        var open = new ArrayDeque<>(seen);
-        while (!open.isEmpty()) {
-            sendsTo.getOrDefault(open.pop(), Set.of()).stream()
-                    .filter(seen::add)
-                    .forEach(open::add);
-        }
-        return seen.contains(to);
     }
 }

@@ -7,6 +7,8 @@ import dev.usher.gateway.core.config.ListenerLoops;
 import dev.usher.gateway.core.config.ListenerLoops.Target;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import java.lang.System.Logger;
@@ -15,8 +17,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Takes endpoints out of rotation while they close one of the [ListenerLoops]. Validation cannot see what discovery,
 /// a later DNS answer, another gateway's change of the store or a new address of this machine brings. An endpoint asks
@@ -62,9 +66,7 @@ public final class ListenerLoopGuard {
     }
 
     private synchronized void update() {
-        var loops = new ListenerLoops(
-                listeners,
-                name -> directorsOf(name).stream().map(Director::settings).toList());
+        var loops = new ListenerLoops(listeners, this::membersOf, this::devicesOf);
         var nowGuarded = new HashSet<EndpointHealth>();
         var nowEstablished = new HashSet<Target>();
         if (!loops.isEmpty()) {
@@ -101,9 +103,17 @@ public final class ListenerLoopGuard {
         }
     }
 
-    private List<Director> directorsOf(ClusterName name) {
+    private ListenerLoops.@Nullable Members membersOf(ClusterName name) {
         var cluster = snapshot.cluster(name);
-        return cluster == null || !cluster.enabled() ? List.of() : cluster.directors();
+        return cluster == null || !cluster.enabled()
+                ? null
+                : new ListenerLoops.Members(
+                        cluster.directors().stream().map(Director::settings).toList(), cluster.policies());
+    }
+
+    private @Nullable Map<IpAddress, ClusterName> devicesOf(ListenerName name) {
+        var listener = snapshot.listener(name);
+        return listener == null ? null : listener.deviceClusters();
     }
 
     private boolean isDiscovered(Target target) {

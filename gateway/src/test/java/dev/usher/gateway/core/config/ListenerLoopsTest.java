@@ -77,6 +77,66 @@ class ListenerLoopsTest {
                 .contains("own listener one, which leads back to listener three");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http | path_prefix: /old        | path_prefix: /new          | false
+            http | path_prefix: /v1         | path_prefix: /v1/logs      | true
+            http | path_prefix: /v1         | method: POST               | false
+            http | host: a.example          | host: b.example            | false
+            http | host: a.example          | host: "*.example"          | true
+            http | header: {x-a: one}       | header: {x-a: two}         | false
+            tcp  | source: 10.0.0.0/8       | source: 127.0.0.1          | false
+            udp  | source: 127.0.0.0/8      | source: 127.0.0.1          | true
+            tcp, tls_passthrough: true | host: a.example | host: b.example   | false
+            tcp, tls_passthrough: true | host: a.example | source: 127.0.0.1 | true
+            """)
+    void twoListenersMayLeadToEachOtherIfTheirRoutesEndTheChain(
+            String protocol, String first, String second, boolean loops) {
+        var found = mistakes(
+                routed("one", protocol, 1001, first, "two", "out")
+                        + routed("two", protocol, 1002, second, "one", "out"),
+                pool("one", "127.0.0.1:1001") + pool("two", "127.0.0.1:1002") + pool("out", "127.0.0.1:1003"));
+
+        assertThat(found).matches(loops ? "(?s).*own listener.*" : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http | path_prefix: /a     | self | out  | {}                      | true
+            http | header: {x-a: two}  | out  | self | {}                      | true
+            http | header: {x-a: two}  | out  | self | {set: {X-A: two}}       | false
+            http | header: {x-a: two}  | out  | self | {set: {X-A: one}}       | true
+            http | header: {x-a: two}  | out  | self | {set: {X-B: two}}       | true
+            http | header: {x-a: two}  | self | out  | {remove: [X-A]}         | false
+            http | header: {via: x}    | out  | self | {}                      | false
+            http | source: 127.0.0.1   | out  | self | {}                      | false
+            http, trusted_proxies: [127.0.0.1] | source: 10.0.0.0/8 | self | out | {} | true
+            tcp  | source: 127.0.0.1   | out  | self | {}                      | false
+            tcp  | source: 10.0.0.0/8  | out  | self | {}                      | true
+            udp  | source: 10.0.0.0/8  | self | out  | {}                      | false
+            udp  | source: "::1"       | out  | self | {}                      | true
+            udp  | device_cluster: out | self | out  | {}                      | false
+            udp  | device_cluster: out | out  | self | {}                      | false
+            udp, source_address: transparent | source: 10.0.0.0/8  | self | out | {} | true
+            udp, source_address: transparent | device_cluster: out | self | out | {} | true
+            tcp, proxy_protocol: {send: v2, accept_from: [127.0.0.1]} | source: 10.0.0.0/8 | self | out | {} | true
+            tcp, tls_passthrough: true | host: a.example | self | out | {}     | true
+            """)
+    void aListenerMayLeadToItselfIfTheTrafficThenTakesAnotherRoute(
+            String protocol, String match, String matched, String others, String headers, boolean loops) {
+        var found = mistakes(
+                routed("in", protocol, 1001, match, matched, others),
+                "{name: self, directors: ['127.0.0.1:1001'], services: {default: {headers: " + headers + "}}},"
+                        + pool("out", "127.0.0.1:1003"));
+
+        assertThat(found).matches(loops ? "(?s).*own listener in.*" : "");
+    }
+
+    private static String routed(String name, String protocol, int port, String match, String matched, String others) {
+        var routes = "{match: {%s}, target: {cluster: %s}}, {target: {cluster: %s}}".formatted(match, matched, others);
+        return "{name: %s, protocol: %s, address: ':%d', routes: [%s]},".formatted(name, protocol, port, routes);
+    }
+
     private static String listener(String name, String protocol, String address, String target) {
         return "{name: %s, protocol: %s, address: '%s', target: {%s}},".formatted(name, protocol, address, target);
     }
@@ -87,7 +147,7 @@ class ListenerLoopsTest {
 
     private static String mistakes(String listeners, String clusters) {
         try {
-            var text = "version: 1\nlisteners: [" + listeners + "]\nclusters: [" + clusters + "]";
+            var text = "version: 1\nlisteners: [" + listeners + "]\nclusters: [" + clusters + "]\nstore:";
             GatewayConfiguration.parse("a.yaml", text, Path.of(""), _ -> null);
             return "";
         } catch (ConfigException problem) {
