@@ -64,7 +64,7 @@ meanings:
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
   internal_error: The gateway met a bug of its own while it handled the exchange. The HTTP status is 503 and not 500, so that telemetry exporters send their data again.
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
-  loop_detected: The request has come back, through listeners, other gateways or proxies, to the listener and route that have relayed it. The HTTP status is 503 and not 508, so that senders keep their data.
+  loop_detected: The request has come back, through listeners, other gateways or proxies, to the listener and route that have relayed it, or has passed ten gateways. The HTTP status is 503 and not 508, so that senders keep their data.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.
   no_route: No route of the listener matches the host, path and headers of the request. On a TCP listener, no route matches the TLS server name.
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.

@@ -5,27 +5,31 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Limits log lines that anybody can cause to one a second. *Thread-safe: two atomics.*
+/// Limits log lines that anybody can cause to one in an interval, by default a second. *Thread-safe: two atomics.*
 public final class LogThrottle {
 
-    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
-
+    private final long intervalNanos;
     private final Ticker ticker;
     private final AtomicLong loggedAtNanos;
     private final AtomicLong suppressed = new AtomicLong();
 
     public LogThrottle(Ticker ticker) {
-        this.ticker = ticker;
-        this.loggedAtNanos = new AtomicLong(ticker.nanos() - INTERVAL_NANOS);
+        this(ticker, Duration.ofSeconds(1));
     }
 
-    /// Calls `line`, unless it was called less than a second ago.
+    public LogThrottle(Ticker ticker, Duration interval) {
+        this.intervalNanos = interval.toNanos();
+        this.ticker = ticker;
+        this.loggedAtNanos = new AtomicLong(ticker.nanos() - intervalNanos);
+    }
+
+    /// Calls `line`, unless it was called less than the interval ago.
     ///
     /// @param line logs; its argument is the end of the line, which says how many were suppressed before
     public void log(Consumer<String> line) {
         long now = ticker.nanos();
         long last = loggedAtNanos.get();
-        if (now - last < INTERVAL_NANOS || !loggedAtNanos.compareAndSet(last, now)) {
+        if (now - last < intervalNanos || !loggedAtNanos.compareAndSet(last, now)) {
             suppressed.incrementAndGet();
             return;
         }

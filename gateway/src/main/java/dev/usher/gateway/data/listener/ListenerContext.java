@@ -42,6 +42,7 @@ public final class ListenerContext {
     public final ConnectionLimiter limiter;
     public final ThrottleOrder throttleOrder = new ThrottleOrder();
     public final LoopMarks loopMarks = new LoopMarks(new SecureRandom().nextLong());
+    public final LogThrottle loopWarnings;
     public final LogThrottle lossWarnings;
     public final LogThrottle stallWarnings;
     public final LogThrottle rateNotices;
@@ -78,6 +79,7 @@ public final class ListenerContext {
         this.listening = listening;
         this.shared = shared;
         this.meters = shared.meters().listener(settings.name());
+        this.loopWarnings = new LogThrottle(ticker, Duration.ofMinutes(1));
         this.lossWarnings = new LogThrottle(ticker);
         this.rateNotices = new LogThrottle(ticker);
         this.stallWarnings = new LogThrottle(ticker);

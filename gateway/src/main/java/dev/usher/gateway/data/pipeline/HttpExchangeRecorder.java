@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -15,6 +16,8 @@ import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 record HttpExchangeRecorder(
         AdmittedConnection connection, Authoriser authoriser, EventLoopState state, boolean accessLogEnabled)
         implements ExchangeRecorder {
+
+    private static final System.Logger LOG = System.getLogger(HttpExchangeRecorder.class.getName());
 
     /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
     private static final int REMEMBERED_PATH_MAX = 2_100;
@@ -37,6 +40,9 @@ record HttpExchangeRecorder(
         if (cause != null) {
             meters.rejected(cause);
         }
+        if (cause == RejectionCause.LOOP_DETECTED && routed != null) {
+            warnOfLoop(routed.target().first());
+        }
         var exchangeMeters = routed == null
                 ? meters.unrouted()
                 : meters.forCluster(routed.cluster().name());
@@ -56,6 +62,20 @@ record HttpExchangeRecorder(
                 span.end(record.entry());
             }
         }
+    }
+
+    private void warnOfLoop(ServiceTarget service) {
+        connection
+                .listener()
+                .loopWarnings
+                .log(suppressed -> LOG.log(
+                        System.Logger.Level.WARNING,
+                        "listener {0}: a request for {1} has come back from {2} and gets loop_detected;"
+                                + " correct the Director, fallback or copy that leads back{3}",
+                        connection.listener().name,
+                        service,
+                        connection.peer(),
+                        suppressed));
     }
 
     @Override

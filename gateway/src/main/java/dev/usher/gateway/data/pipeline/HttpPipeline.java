@@ -148,7 +148,8 @@ public final class HttpPipeline {
                     exchange.reject(RejectionCause.RATE_LIMITED);
                     return;
                 }
-                var trial = state.fallbacks.forTrial(exchange.authenticated());
+                var trial = state.fallbacks.forTrial(
+                        exchange.authenticated(), exchange.requestHead().isUpload());
                 if (trial != null && Authoriser.canSetHeaders(trial)) {
                     exchange.sendAsTrial(trial);
                 }
@@ -183,7 +184,12 @@ public final class HttpPipeline {
 
         @Override
         public void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {
-            state.fallbacks.record(exchange.authenticated(), exchange.summary(), outcome, reason);
+            state.fallbacks.record(
+                    exchange.authenticated(),
+                    exchange.summary(),
+                    exchange.requestHead().isUpload(),
+                    outcome,
+                    reason);
         }
     }
 }

@@ -50,11 +50,13 @@ public final class ServiceFailureDetector {
 
     /// A request that has ended.
     ///
+    /// @param upload whether it has a body
     /// @param reason why it failed, if it did
     /// @param director null if the request reached none
     /// @param directors how many Directors the service has in all that pass their checks
     public record Result(
             Sender sender,
+            boolean upload,
             RequestOutcome outcome,
             String reason,
             @Nullable DirectorName director,
@@ -69,6 +71,7 @@ public final class ServiceFailureDetector {
     private final Set<DirectorName> failedDirectors = new HashSet<>();
     private volatile @Nullable Failure failure;
     private volatile boolean quiet = true;
+    private volatile boolean onlyUploadsFail = true;
     private int score;
 
     /// When the score left 0, and then when the failure was found.
@@ -94,12 +97,22 @@ public final class ServiceFailureDetector {
         return quiet;
     }
 
+    /// Whether the success of such a request would count. A probe without a body says nothing about failing uploads.
+    public boolean countsSuccess(boolean upload) {
+        return upload || !onlyUploadsFail;
+    }
+
     /// Whether this request, which would go elsewhere, shall try the failed service.
     synchronized boolean tryStartTrial(Sender sender, long nowNanos) {
         return failure != null && trials.tryStart(sender, nowNanos);
     }
 
     public synchronized void record(Result result, long nowNanos) {
+        if (result.outcome == RequestOutcome.FAILED) {
+            onlyUploadsFail &= result.upload;
+        } else if (!countsSuccess(result.upload)) {
+            return;
+        }
         var current = failure;
         if (current == null) {
             recordWhileWorking(result, nowNanos);
@@ -107,6 +120,7 @@ public final class ServiceFailureDetector {
             recordWhileFailing(current, result, nowNanos);
         }
         quiet = score == 0 && failure == null && excused == null;
+        onlyUploadsFail |= quiet;
     }
 
     private void recordWhileWorking(Result result, long nowNanos) {
@@ -123,6 +137,7 @@ public final class ServiceFailureDetector {
             countFailure(result, nowNanos);
         } else if (score <= SUCCESS_WEIGHT || nowNanos - lastFailureNanos >= FAILING_NANOS) {
             forgetFailures();
+            onlyUploadsFail = true;
         } else {
             score -= SUCCESS_WEIGHT;
             // A request that began before the failures says nothing against them.

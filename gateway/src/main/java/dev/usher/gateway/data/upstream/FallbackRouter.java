@@ -57,12 +57,13 @@ public final class FallbackRouter {
     }
 
     /// The same request at the other service of its route, if that has failed and a trial is due; else null.
-    public @Nullable AuthenticatedExchange forTrial(AuthenticatedExchange exchange) {
+    public @Nullable AuthenticatedExchange forTrial(AuthenticatedExchange exchange, boolean upload) {
         var routed = exchange.routed();
         var state = switchOf(routed);
         boolean atFallback = routed.fallbackFrom() != null;
         if (state == null
                 || routed.tokenWaived()
+                || !state.detector(!atFallback).countsSuccess(upload)
                 || !state.tryStartTrial(exchange.sender(), atFallback, ticker::nanos)) {
             return null;
         }
@@ -72,7 +73,12 @@ public final class FallbackRouter {
 
     /// Records what a request has shown. Requests whose token is waived do not count: anybody can send them, and they
     /// ask for a Director's health or for CORS, which may work when nothing else does.
-    public void record(AuthenticatedExchange exchange, ExchangeSummary summary, RequestOutcome outcome, String reason) {
+    public void record(
+            AuthenticatedExchange exchange,
+            ExchangeSummary summary,
+            boolean upload,
+            RequestOutcome outcome,
+            String reason) {
         var routed = exchange.routed();
         var state = switchOf(routed);
         var detector = state == null || routed.tokenWaived() ? null : state.detector(routed.fallbackFrom() != null);
@@ -87,7 +93,7 @@ public final class FallbackRouter {
         var director = summary.director() == null ? null : summary.director().name();
         var before = detector.failure();
         detector.record(
-                new Result(exchange.sender(), outcome, reason, director, directors, summary.startedNanos()),
+                new Result(exchange.sender(), upload, outcome, reason, director, directors, summary.startedNanos()),
                 ticker.nanos());
         if (!Objects.equals(before, detector.failure())) {
             update(state.services());

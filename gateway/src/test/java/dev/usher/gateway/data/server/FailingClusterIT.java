@@ -11,6 +11,8 @@ import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,8 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +148,119 @@ class FailingClusterIT {
 
     @ParameterizedTest
     @CsvSource({
+        "Content-Length: 50, '', true",
+        "Content-Length: 50, ab, true",
+        "Transfer-Encoding: chunked, '', true",
+        "Transfer-Encoding: chunked, '1\r\na\r\n', false",
+        "'Transfer-Encoding: chunked\r\nContent-Type: text/event-stream', '', false"
+    })
+    void aSenderThatGivesUpOnTheRestOfAnAnswerCountsUnlessItEndsAStream(String fields, String body, boolean fails)
+            throws IOException {
+        try (var stalling = StubDirector.scripted("a", connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 200 OK\r\n" + fields + "\r\n\r\n" + body);
+                    connection.awaitEnd();
+                });
+                var gateway = start(1, stalling.port())) {
+            for (int i = 0; i < 5; i++) {
+                try (var client = RawClient.connect(gateway.port())) {
+                    client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\nx")
+                            .reply(true);
+                    if (fails) {
+                        client.read(body.length());
+                    }
+                    time.skip(Duration.ofSeconds(1));
+                    if (!fails) {
+                        client.reset();
+                    }
+                }
+                gateway.logEntry(i);
+            }
+
+            assertFailed(gateway, fails);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "grpc-timeout: 1S, 0, true",
+        "grpc-timeout: 1S, 1, false",
+        "grpc-timeout: 1H, 0, false",
+        "a: b, 0, false"
+    })
+    void aGrpcCallThatGetsOnlyHeadersUntilItsDeadlineCounts(String field, int messages, boolean fails)
+            throws IOException {
+        var message = "\0\0\0\0\1x";
+        try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = start(1, listener.getLocalPort());
+                var client = RawHttp2Connection.connect(gateway.port()).request(1, "POST", "/", false, GRPC, field);
+                var director = RawHttp2Connection.accept(listener)) {
+            for (int id = 1; id < 10; id += 2) {
+                if (id > 1) {
+                    client.request(id, "POST", "/", false, GRPC, field);
+                }
+                client.data(id, message, true);
+                int stream = director.nextRequest().streamId();
+                director.awaitFrame(Http2FrameTypes.DATA);
+                director.respond(stream, 200, false, GRPC);
+                client.awaitFrame(Http2FrameTypes.HEADERS);
+                if (messages > 0) {
+                    director.data(stream, message, false);
+                    client.awaitFrame(Http2FrameTypes.DATA);
+                }
+                time.skip(Duration.ofSeconds(1));
+                client.reset(id, (int) Http2Error.CANCEL.code());
+                gateway.logEntry(id / 2);
+            }
+
+            assertFailed(gateway, fails);
+        }
+    }
+
+    /// The close of such a sender waits behind its body, so the gateway never sees it.
+    @Test
+    @Tag("soak")
+    void anUploadThatTheDirectorDoesNotReadCountsLongBeforeItsTimeout() throws IOException {
+        var clients = new ArrayList<RawClient>();
+        try (var paused = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var gateway = start(1, paused.getLocalPort())) {
+            for (int i = 0; i < 6; i++) {
+                clients.add(uploadWithoutEnd(gateway));
+                advanceOneSecond(gateway);
+            }
+            for (int i = 0; i < 15 && !hasTurned(gateway); i++) {
+                advanceOneSecond(gateway);
+            }
+
+            assertThat(hasTurned(gateway)).isTrue();
+            assertThat(gateway.explain("/").stages().toString()).contains("stopped reading");
+            gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
+            clients.forEach(RawClient::reset);
+        }
+    }
+
+    @Test
+    void aProbeThatSucceedsNeitherHidesFailingUploadsNorBringsThemBack() throws IOException {
+        try (var gateway = start(1, first.port())) {
+            var statuses = new ArrayList<Integer>();
+            for (int i = 0; i < 30; i++) {
+                firstAnswer.set("200 OK");
+                try (var monitor = RawClient.connectFrom("127.0.0.9", gateway.port())) {
+                    monitor.get("/ready");
+                }
+                firstAnswer.set("500 Bad");
+                statuses.addAll(postEachSecond(gateway, 1, i % 2 == 0 ? ONE : OTHER));
+            }
+
+            assertThat(statuses.subList(5, 30))
+                    .startsWith(202)
+                    .filteredOn(status -> status == 500)
+                    .hasSizeBetween(1, 2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "14, x-other: 1, true",
         "13, x-other: 1, true",
         "14, grpc-status-details-bin: CA4, true",
@@ -169,9 +286,30 @@ class FailingClusterIT {
                 client.response(id);
             }
 
-            assertThat(gateway.explain("/").stages().toString().contains("the fallback of"))
-                    .isEqualTo(turns);
+            assertThat(hasTurned(gateway)).isEqualTo(turns);
         }
+    }
+
+    private static void assertFailed(TestGateway gateway, boolean fails) {
+        gateway.awaitIdle();
+        assertThat(hasTurned(gateway)).isEqualTo(fails);
+        assertThat(gateway.directorState("a").failures()).isEqualTo(fails ? 5 : 0);
+    }
+
+    private static boolean hasTurned(TestGateway gateway) {
+        return gateway.explain("/").stages().toString().contains("the fallback of");
+    }
+
+    private void advanceOneSecond(TestGateway gateway) {
+        time.skip(Duration.ofSeconds(1));
+        gateway.awaitPeriodicRun();
+    }
+
+    private static RawClient uploadWithoutEnd(TestGateway gateway) throws IOException {
+        var client = RawClient.connect(gateway.port());
+        client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 30000000\r\n\r\n");
+        Thread.ofVirtual().start(new FutureTask<>(() -> client.send("x".repeat(20_000_000))));
+        return client;
     }
 
     private TestGateway start(int directors, int port) {

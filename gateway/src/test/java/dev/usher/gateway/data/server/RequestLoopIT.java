@@ -2,23 +2,31 @@ package dev.usher.gateway.data.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.channel.CapturedWarnings;
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.WebSocketFrames;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Gateways whose Directors are gateways. All have the same names.
 class RequestLoopIT {
@@ -89,6 +97,64 @@ class RequestLoopIT {
             assertThat(first.logEntry(1)).extracting(AccessLogEntry::cause).hasToString("LOOP_DETECTED");
             assertThat(director.received()).hasSize(1);
             disconnect(second, "next");
+        }
+    }
+
+    @Test
+    void theMarksOfGatewaysSurviveAServiceThatRemovesTheHeader() throws IOException {
+        var removing = new Cluster.Service(
+                ServiceSettings.Protocol.AUTO,
+                null,
+                ServiceHeaders.of(new HeaderSettings(Map.of(), List.of("CDN-Loop"), false)));
+        try (var director = StubDirector.answering("a");
+                var second = towards(director.port()).service(removing).start();
+                var first = towards(second.port()).service(removing).start();
+                var client = RawClient.connect(first.port())) {
+            client.send("GET / HTTP/1.1\r\nHost: h\r\nCDN-Loop: edge\r\n\r\n").reply();
+
+            assertThat(director.received().getFirst().fieldValues("CDN-Loop"))
+                    .hasSize(2)
+                    .allMatch(value -> value.startsWith("usher-"));
+        }
+    }
+
+    @Test
+    void withoutMarksTenGatewaysInViaAreALoop() throws IOException {
+        try (var director = StubDirector.answering("a");
+                var gateway = towards(director.port()).start();
+                var client = RawClient.connect(gateway.port())) {
+            var nine =
+                    "GET / HTTP/1.1\r\nHost: h\r\n" + "Via: 1.1 usher, 1.1 usher-lb, 2 usher,1.0 usher\r\n".repeat(3);
+
+            assertThat(client.send(nine + "\r\n").reply().status()).isEqualTo(200);
+            assertThat(client.send(nine + "via: 1.1 usher\r\n\r\n").reply().code())
+                    .isEqualTo("loop_detected");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text/plain", "application/grpc"})
+    void aFirstClusterThatLoopsIsLoggedOnceAndLeftForTheFallback(String type) throws IOException {
+        var time = new ScaledTicker(0);
+        var options = TestGatewayOptions.with().ticker(time).listener(RoutingIT.FALLBACK);
+        try (var log = CapturedWarnings.of("dev.usher.gateway.data.pipeline");
+                var fallback = StubDirector.answering("b");
+                var second = towards(ConnectionFaults.closedPort()).start();
+                var first = RoutingIT.start(options, second.port(), fallback.port(), Map.of());
+                var client = RawHttp2Connection.connect(first.port())) {
+            leadTo(second, first.port());
+
+            for (int id = 1; id < 10; id += 2) {
+                time.skip(Duration.ofSeconds(1));
+                client.request(id, "POST", "/", true, "content-type: " + type).response(id);
+            }
+
+            var stages = first.explain("/").stages().toString();
+            disconnect(second, "next");
+            assertThat(stages).contains("the fallback of", "loop");
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("has come back"))
+                    .hasSize(1);
         }
     }
 

@@ -108,7 +108,7 @@ class ServiceFailureDetectorTest {
             } else {
                 detector.record(
                         new ServiceFailureDetector.Result(
-                                sender, outcomes.apply(i), "", new DirectorName("a"), directors, time.nanos()),
+                                sender, true, outcomes.apply(i), "", new DirectorName("a"), directors, time.nanos()),
                         time.nanos());
             }
         }

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public final class HttpExchange extends RelayedExchange {
 
     public final boolean headRequest;
     private final TriedDirectors triedDirectors = new TriedDirectors();
+    private final DirectorWait wait = new DirectorWait();
     private State state = State.AUTHORISING;
     private int bodyBytesHere;
     private @Nullable SlowClientDetector slowClient;
@@ -115,7 +117,7 @@ public final class HttpExchange extends RelayedExchange {
             case StageResult.Rejected<AuthenticatedExchange>(var _, var known) -> known;
             case StageResult.Passed<AuthenticatedExchange>(var passed) -> passed.routed();
         };
-        return routed != null && stages().connection().loopMarks().isMarked(request.head(), routed.route())
+        return routed != null && stages().connection().loopMarks().hasLooped(request.head(), routed.route())
                 ? new StageResult.Rejected<>(RejectionCause.LOOP_DETECTED, routed)
                 : result;
     }
@@ -151,6 +153,7 @@ public final class HttpExchange extends RelayedExchange {
         slot = taken;
         summary.director = taken.director();
         summary.connectedNanos = now();
+        wait.onConnected(summary.connectedNanos);
         request.head().identity = context.identities().of(authenticated(), request.head());
         request.head().loopMark =
                 stages().connection().loopMarks().line(authenticated().routed().route());
@@ -196,6 +199,10 @@ public final class HttpExchange extends RelayedExchange {
         state = State.RESPONDING;
         onResponseStart(response.status);
         summary.eventStream = !lengthKnown && request.head().methodIs("GET") && response.isEventStream();
+        wait.onResponseHead(request.head(), response, lengthKnown, responseBytesHere);
+        if (outcome != null && LoopMarks.reportsLoop(response)) {
+            outcome.onFailed("the request has gone round in a loop");
+        }
         request.releaseCopy();
         summary.namesTimeToWait = response.status >= 500 && response.hasField("retry-after");
         if (isServerFailure(response.status) && !summary.namesTimeToWait) {
@@ -276,6 +283,10 @@ public final class HttpExchange extends RelayedExchange {
             outcome.onStreamRunning(now);
         }
         if (slot != null && director != null) {
+            updateWait(director, now);
+            if (outcome != null && wait.isUploadUnread(request, now)) {
+                outcome.onUploadUnread();
+            }
             slot.recordProgress(
                     client.receivedBytes(), director.receivedBytes(), onlyWaits || director.pendingBytes() > 0);
             slowClient = slowClient == null ? new SlowClientDetector(context.settings(), client, now) : slowClient;
@@ -323,18 +334,34 @@ public final class HttpExchange extends RelayedExchange {
     @Override
     public void onClientDisconnect() {
         if (state != State.ENDED) {
-            onClientGaveUp();
             summary.detail = "client disconnected";
-            finish(false, false);
+            finish(reportIfClientWaitedInVain(), false);
         }
     }
 
     /// Called when the client has closed its side, although it may still read the response.
-    public void onClientGaveUp() {
-        if (outcome != null && state == State.AWAITING_RESPONSE && (request.complete() || !client.isReading())) {
-            long nowNanos = context.loop().readClock();
-            outcome.onClientGaveUp(nowNanos - (request.complete() ? request.completeNanos() : summary.connectedNanos));
+    ///
+    /// @return whether the client is gone: one that still reads does not close in the middle of a stalled response
+    public boolean onClientHalfClose() {
+        return reportIfClientWaitedInVain() && state == State.RESPONDING;
+    }
+
+    private void updateWait(DirectorStream stream, long nowNanos) {
+        long moved = state == State.RESPONDING ? stream.receivedBytes() : client.receivedBytes();
+        wait.update(request, moved, !client.isWritable() || !request.complete() && stream.isWritable(), nowNanos);
+    }
+
+    private boolean reportIfClientWaitedInVain() {
+        if (director == null) {
+            return false;
         }
+        long nowNanos = context.loop().readClock();
+        updateWait(director, nowNanos);
+        boolean inVain = wait.isInVain(request, director.receivedBytes(), nowNanos);
+        if (inVain && outcome != null) {
+            outcome.onFailed("no complete response before the client gave up");
+        }
+        return inVain;
     }
 
     /// Answers with an error response if none was started, else ends the client's stream.

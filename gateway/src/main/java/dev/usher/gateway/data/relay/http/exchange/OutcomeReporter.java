@@ -16,15 +16,13 @@ final class OutcomeReporter {
 
     private static final int GRPC_RESOURCE_EXHAUSTED = 8;
 
-    /// Senders give up long before `timeouts.response`. One that has waited so long did not just change its mind.
-    private static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
-
     /// A stream that has run for so long is served, however it will end.
     private static final long STREAM_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final BiConsumer<RequestOutcome, String> receiver;
     private final ExchangeSummary summary;
     private boolean reported;
+    private boolean unread;
 
     OutcomeReporter(ExchangeSummary summary, BiConsumer<RequestOutcome, String> receiver) {
         this.receiver = receiver;
@@ -35,6 +33,7 @@ final class OutcomeReporter {
     void onClusterFailed() {
         report(RequestOutcome.FAILED, Objects.requireNonNullElse(summary.detail, "no Director took the request"));
         reported = false;
+        unread = false;
     }
 
     void onStreamRunning(long nowNanos) {
@@ -64,16 +63,22 @@ final class OutcomeReporter {
         }
     }
 
-    void onClientGaveUp(long waitedNanos) {
-        if (waitedNanos >= PATIENCE_NANOS) {
-            report(RequestOutcome.FAILED, "no response before the client gave up");
+    void onFailed(String reason) {
+        report(RequestOutcome.FAILED, reason);
+    }
+
+    /// The Director may only be slow, so a later success is reported too.
+    void onUploadUnread() {
+        if (!reported && !unread) {
+            unread = true;
+            receiver.accept(RequestOutcome.FAILED, "stopped reading the request");
         }
     }
 
     private void report(RequestOutcome outcome, String reason) {
-        if (!reported) {
-            reported = true;
+        if (!reported && !(unread && outcome == RequestOutcome.FAILED)) {
             receiver.accept(outcome, reason);
         }
+        reported = true;
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.grpc;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -27,6 +28,9 @@ public final class GrpcFields {
     public static byte[] trailer(RejectionCause cause, String detail, int randomNumber) {
         var lines = "grpc-status: " + RpcStatus.code(cause) + "\r\ngrpc-message: " + RpcStatus.message(cause, detail)
                 + "\r\n";
+        if (cause == RejectionCause.LOOP_DETECTED) {
+            lines += LoopMarks.STATUS_NAME + ": " + LoopMarks.STATUS_VALUE + "\r\n";
+        }
         if (RpcStatus.mayRetry(cause)) {
             var details = RpcStatus.protobufStatus(cause, detail, randomNumber);
             lines += "grpc-status-details-bin: "

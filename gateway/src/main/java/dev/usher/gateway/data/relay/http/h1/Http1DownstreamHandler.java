@@ -289,8 +289,8 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
                 }
             }
             case RESPONSE -> {
-                if (stream().exchange instanceof HttpExchange request) {
-                    request.onClientGaveUp();
+                if (stream().exchange instanceof HttpExchange request && request.onClientHalfClose()) {
+                    onDisconnect();
                 }
             }
             case CLOSED, REPLACED -> {}

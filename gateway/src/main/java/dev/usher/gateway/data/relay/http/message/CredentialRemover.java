@@ -37,7 +37,8 @@ public final class CredentialRemover {
                 ? null
                 : new String(presented.bytes(), presented.start(), presented.length(), StandardCharsets.ISO_8859_1);
         for (int i = 0; i < head.fieldCount; i++) {
-            if (isCredential(head.text(head.lineStart[i], head.nameEnd[i]), names) || hasToken(head.value(i), token)) {
+            boolean named = isCredential(head.text(head.lineStart[i], head.nameEnd[i]), names);
+            if (named && !LoopMarks.isMark(head, i) || hasToken(head.value(i), token)) {
                 head.withheld[i] = true;
                 // Some known fields are written anew from their values.
                 head.field[i] = KnownHeader.OTHER;

@@ -147,6 +147,9 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             case 429, 503 -> fields.put("Retry-After", Integer.toString(retryAfterSeconds(randomNumber)));
             default -> {}
         }
+        if (cause == RejectionCause.LOOP_DETECTED) {
+            fields.put(LoopMarks.STATUS_NAME, LoopMarks.STATUS_VALUE);
+        }
         if (requestId != null) {
             fields.put("X-Request-Id", requestId);
         }

@@ -307,6 +307,12 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
                 && !hasField("content-encoding");
     }
 
+    /// Whether a request has a body. gRPC's health checks count as having none, as those of HTTP.
+    public boolean isUpload() {
+        return (chunked || contentLength > 0)
+                && !(isGrpc && HttpCharacters.startsWith(bytes, pathStart, pathEnd, "/grpc.health."));
+    }
+
     /// Keeps the request's own id if it is valid; else generates one.
     public void ensureRequestId(RandomGenerator random) {
         int idBytes = requestIdEnd - requestIdStart;

@@ -134,7 +134,8 @@ public final class HttpHeadWriter {
         return forwardable
                 && !head.withheld[i]
                 && !head.isListedInConnection(i)
-                && !head.identity.replaces(head.bytes, head.lineStart[i], head.nameEnd[i]);
+                && (!head.identity.replaces(head.bytes, head.lineStart[i], head.nameEnd[i])
+                        || LoopMarks.isMark(head, i));
     }
 
     /// Appends to the forwarding fields of a trusted proxy; replaces those of other peers.

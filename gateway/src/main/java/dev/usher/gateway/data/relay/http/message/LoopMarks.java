@@ -4,11 +4,21 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /// The `CDN-Loop` lines (RFC 8586) by which one listener recognises a request that it has relayed before. Each route
-/// has
-/// its own, as a request that comes back to another route goes on elsewhere. *Thread-safe:* the array is replaced
+/// has its own, as a request that comes back to another route goes on elsewhere. *Thread-safe:* the array is replaced
 /// whole.
 public final class LoopMarks {
+    /// The field (RFC 9209) by which a refusal tells the gateways on its way back that their Director leads to a loop.
+    public static final String STATUS_NAME = "proxy-status";
+
+    public static final String STATUS_VALUE = "usher; error=proxy_loop_detected";
+
     private static final String NAME = "CDN-Loop: ";
+    private static final String PREFIX = "usher-";
+    private static final String IN_VIA = " usher";
+
+    /// No chain of gateways is so long. This ends a loop through a proxy that removes the marks.
+    private static final int GATEWAYS_MAX = 10;
+
     private static final int LINE_BREAK_BYTES = 2;
 
     private final long id;
@@ -26,14 +36,43 @@ public final class LoopMarks {
             known = new byte[2 * route + 1][];
             Arrays.setAll(
                     known,
-                    i -> HttpCharacters.bytes(NAME + "usher-" + HexFormat.of().toHexDigits(id + i) + "\r\n"));
+                    i -> HttpCharacters.bytes(NAME + PREFIX + HexFormat.of().toHexDigits(id + i) + "\r\n"));
             lines = known;
         }
         return known[route];
     }
 
-    /// Whether `request` has passed this route before. A proxy may have joined the values of several lines.
-    public boolean isMarked(HttpHead request, int route) {
+    public static boolean reportsLoop(HttpHead response) {
+        return response.hasField(STATUS_NAME, STATUS_VALUE);
+    }
+
+    /// Whether field `i` has the mark of any gateway. No service's settings remove such a field.
+    static boolean isMark(HttpHead head, int i) {
+        return head.field[i] == KnownHeader.CDN_LOOP && head.value(i).contains(PREFIX);
+    }
+
+    /// Whether `request` has passed this route before, or too many gateways.
+    public boolean hasLooped(HttpHead request, int route) {
+        return isMarked(request, route) || gatewaysInVia(request) >= GATEWAYS_MAX;
+    }
+
+    private static int gatewaysInVia(HttpHead request) {
+        int count = 0;
+        for (int i = request.indexOf("via", 0); i >= 0; i = request.indexOf("via", i + 1)) {
+            int end = request.valueEnd[i];
+            for (int at = request.valueStart[i]; at < end; at++) {
+                int next = at + IN_VIA.length();
+                if (HttpCharacters.startsWith(request.bytes, at, end, IN_VIA)
+                        && (next == end || request.bytes[next] == ',')) {
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    /// A proxy may have joined the values of several lines.
+    private boolean isMarked(HttpHead request, int route) {
         if (!request.knownFields.contains(KnownHeader.CDN_LOOP)) {
             return false;
         }

@@ -1,0 +1,78 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import java.time.Duration;
+
+/// Tells a client that waits for its Director in vain from one that changes its mind or ends a stream. *Confined to one
+/// event loop.*
+final class DirectorWait {
+
+    /// Senders give up long before `timeouts.response`. One that has waited so long did not just change its mind.
+    private static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
+
+    /// The close of a client that is held back waits behind its body, so this time stands for it.
+    private static final long UNREAD_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private enum Response {
+        NONE,
+        OF_KNOWN_LENGTH,
+        /// Has no length but answers an upload. It counts as a stream from its first byte on.
+        EXPECTED,
+        STREAM
+    }
+
+    private Response response = Response.NONE;
+
+    /// Of the request's body until the response begins, and then of the response's body.
+    private long bytes;
+
+    private long sinceNanos;
+
+    void onConnected(long nowNanos) {
+        sinceNanos = nowNanos;
+    }
+
+    void onResponseHead(HttpHead request, HttpHead head, boolean lengthKnown, int bodyBytesHere) {
+        bytes = bodyBytesHere;
+        if (lengthKnown) {
+            response = Response.OF_KNOWN_LENGTH;
+        } else {
+            response = request.isUpload() && !head.isEventStream() ? Response.EXPECTED : Response.STREAM;
+        }
+    }
+
+    /// Starts the wait anew if a body has moved, or if the client is the one that is waited for.
+    ///
+    /// @param moved bytes of the request's body until the response begins, and then of the response's body
+    void update(RelayedRequest request, long moved, boolean waitsForClient, long nowNanos) {
+        if (response == Response.NONE && request.complete()) {
+            return;
+        }
+        if (moved > bytes || waitsForClient) {
+            bytes = Math.max(bytes, moved);
+            sinceNanos = nowNanos;
+        }
+    }
+
+    /// Whether the Director has not answered, and takes no more of the request's body.
+    boolean isUploadUnread(RelayedRequest request, long nowNanos) {
+        return response == Response.NONE && !request.complete() && nowNanos - sinceNanos >= UNREAD_NANOS;
+    }
+
+    /// Whether a client that leaves now has waited in vain. Only its deadline tells a gRPC call from a silent stream.
+    boolean isInVain(RelayedRequest request, long responseBytes, long nowNanos) {
+        long waited = nowNanos - sinceNanos;
+        if (request.complete()) {
+            waited = Math.min(waited, nowNanos - request.completeNanos());
+        }
+        return waited >= PATIENCE_NANOS
+                && switch (response) {
+                    case NONE, OF_KNOWN_LENGTH -> true;
+                    case EXPECTED ->
+                        responseBytes == 0
+                                && (!request.head().isGrpc || waited >= GrpcFields.timeoutNanos(request.head()) / 2);
+                    case STREAM -> false;
+                };
+    }
+}
