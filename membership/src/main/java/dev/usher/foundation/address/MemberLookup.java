@@ -51,13 +51,14 @@ public final class MemberLookup {
     /// @param origin the full name that had them
     /// @param members by priority and address, however the name server has ordered them
     /// @param denied those of them whose SRV record remains, but whose target has no address any more
-    public record Members(String origin, List<Member> members, List<Member> denied) {
+    /// @param ttl how long a cache may repeat the answer
+    public record Members(String origin, List<Member> members, List<Member> denied, Duration ttl) {
         public Members {
             members = members.stream().sorted(ORDER).toList();
         }
 
         public Members(String origin, List<Member> members) {
-            this(origin, members, List.of());
+            this(origin, members, List.of(), Duration.ZERO);
         }
     }
 
@@ -110,11 +111,8 @@ public final class MemberLookup {
             boolean isOrigin = previous != null && previous.origin.equals(fullName);
             try {
                 var found = srv ? askForServices(dns, dnsOfTargets, fullName, known) : askForAddresses(dns, fullName);
-                if (!found.isEmpty()) {
-                    return new Members(
-                            fullName,
-                            found,
-                            found.stream().filter(this::isDenied).toList());
+                if (!found.members.isEmpty()) {
+                    return found;
                 }
                 failure = isOrigin ? denial : failure;
             } catch (UnknownHostException serverError) {
@@ -140,15 +138,17 @@ public final class MemberLookup {
         return own.isEmpty() ? machine.readResolvConf() : new ResolvConf(own, List.of(), 0);
     }
 
-    private static List<Member> askForAddresses(DnsSearch dns, String fullName)
-            throws IOException, InterruptedException {
+    private static Members askForAddresses(DnsSearch dns, String fullName) throws IOException, InterruptedException {
         var answer = dns.askForBothFamilies(fullName);
-        return answer == null ? List.of() : members(answer.addresses());
+        return answer == null
+                ? new Members(fullName, List.of())
+                : new Members(fullName, members(answer.addresses()), List.of(), answer.ttl());
     }
 
-    private List<Member> askForServices(DnsSearch dns, DnsSearch dnsOfTargets, String fullName, List<Member> known)
+    private Members askForServices(DnsSearch dns, DnsSearch dnsOfTargets, String fullName, List<Member> known)
             throws IOException, InterruptedException {
-        var records = dns.ask(fullName, DnsRecordType.SRV).services().stream()
+        var reply = dns.ask(fullName, DnsRecordType.SRV);
+        var records = reply.services().stream()
                 .filter(record -> record.port() != 0 && HostSyntax.isHostName(record.target()))
                 .sorted(Comparator.comparingInt(ServiceRecord::priority)
                         .thenComparing(ServiceRecord::target)
@@ -166,7 +166,8 @@ public final class MemberLookup {
                     HostAndPort.format(each.address, record.port()),
                     new Member(each.address, record.port(), record.priority(), record.weight(), record.target())));
         }
-        return List.copyOf(found.values());
+        var denied = found.values().stream().filter(this::isDenied).toList();
+        return new Members(fullName, List.copyOf(found.values()), denied, Duration.ofSeconds(reply.ttlSeconds()));
     }
 
     /// Its IPv4 addresses, or else those of IPv6. After an error or an empty answer it keeps those that it had.

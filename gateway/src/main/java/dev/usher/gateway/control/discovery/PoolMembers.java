@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 
 /// The members of one pool, by the answers of DNS so far.
 ///
-/// A member that answers lack leaves when it is down, when the server repeats such an answer and so shows it to be
-/// complete, or when it has been missing from so many subsets that chance is ruled out. *Confined to one thread at a
-/// time.*
+/// A member that answers lack leaves when it is down, when the server, and not just a cache, repeats such an answer
+/// and so shows it to be complete, or when it has been missing from so many subsets that chance is ruled out.
+/// *Confined to one thread at a time.*
 final class PoolMembers {
     static final int MISSING_MAX = 256;
     static final int HISTORY_MAX = 32;
@@ -30,6 +30,9 @@ final class PoolMembers {
     /// Random subsets skip a member for this many of its turns in a row less than once in 100,000 times.
     private static final int MISSED_TURNS_MAX = 12;
 
+    /// An answer that lasts this many TTLs has come from the server several times, and not only from a cache.
+    private static final int PROVING_TTLS = 3;
+
     private final Map<String, Known> known = new HashMap<>();
     /// The last different answers, the newest first.
     private final ArrayDeque<Set<String>> history = new ArrayDeque<>();
@@ -39,6 +42,10 @@ final class PoolMembers {
 
     private int longestAnswer;
     private long changedNanos;
+
+    /// The longest since the answer has changed, as a cache counts it down.
+    private long ttlNanos;
+
     private boolean wasRepeated;
     private boolean subsetsAreCached;
 
@@ -69,19 +76,28 @@ final class PoolMembers {
         subsetsAreCached |= repeated && wasRepeated && isNewDraw(listed);
         wasRepeated = repeated;
         answers.forEach(answer -> record(answer.members(), nowNanos));
+        ttlNanos = Math.max(ttlNanos, answers.getLast().ttl().toNanos());
         if (repeated && nowNanos - changedNanos >= CACHED_SUBSET_TIME.toNanos()) {
             subsetsAreCached = false;
             history.removeIf(answer -> !answer.equals(listed));
         }
         // A server that limits its answers fills each of them, so a shorter one is complete.
         subsetsAreCached &= listed.size() >= longestAnswer;
-        if (repeated && !subsetsAreCached) {
+        boolean proven = listed.size() < longestAnswer
+                || (nowNanos - changedNanos) / PROVING_TTLS >= ttlNanos
+                || isOfKubernetes(answers.getLast());
+        if (repeated && proven && !subsetsAreCached) {
             known.keySet().retainAll(listed);
         }
         forgetLongMissing(listed, answers.getLast().members().size());
         missing.clear();
         known.keySet().stream().filter(key -> !listed.contains(key)).forEach(missing::add);
         missing.addAll(keys(answers.getLast().denied()));
+    }
+
+    /// Kubernetes lists all pods, and a replaced one must be drained before its `preStop` sleep ends.
+    private static boolean isOfKubernetes(Members answer) {
+        return answer.origin().contains(".svc.");
     }
 
     /// Whether a full answer brings a member back in exchange for another. A return to an earlier answer does not
@@ -100,6 +116,7 @@ final class PoolMembers {
         var keys = keys(answer);
         if (!keys.equals(history.peekFirst())) {
             changedNanos = nowNanos;
+            ttlNanos = 0;
             longestAnswer = Math.max(longestAnswer, keys.size());
             known.replaceAll((_, each) -> new Known(each.member, each.missed + 1));
             history.remove(keys);

@@ -22,6 +22,8 @@ class PoolMembersTest {
     private final PoolMembers pool = new PoolMembers(List.of());
     private final Random random = new Random(1);
     private long nowNanos;
+    private String origin = "p.";
+    private Duration ttl = Duration.ZERO;
 
     @ParameterizedTest
     @CsvSource({
@@ -68,6 +70,41 @@ class PoolMembersTest {
         assertThat(lookUp(() -> range(7))).isEqualTo(range(7));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 8, 5", "8, 9, 10", "8, 16, 60"})
+    void cachedSubsetsLoseNobodyFromTheFirstChangeOn(int size, int all, int ttlSeconds) {
+        for (int i = 0; i < 20; i++) {
+            var cached = draw(size, all);
+            for (int left = ttlSeconds; left > 0; left -= 5) {
+                ttl = Duration.ofSeconds(left);
+                var before = numbers();
+
+                assertThat(lookUp(() -> cached)).containsAll(before).containsAll(cached);
+            }
+        }
+    }
+
+    @Test
+    void aReplacementIsBelievedAfterThreeTtlsAndAShorterAnswerAtOnce() {
+        ttl = REFRESH;
+        lookUp(() -> List.of(1, 2));
+        for (int i = 0; i < 3; i++) {
+            assertThat(lookUp(() -> List.of(2, 3))).containsExactly(1, 2, 3);
+        }
+
+        assertThat(lookUp(() -> List.of(2, 3))).containsExactly(2, 3);
+        assertThat(lookUp(() -> List.of(4))).containsExactly(4);
+    }
+
+    @Test
+    void aPodThatIsReplacedLeavesAtOnce() {
+        origin = "collectors.monitoring.svc.cluster.local.";
+        ttl = Duration.ofSeconds(30);
+        lookUp(() -> List.of(1, 2));
+
+        assertThat(lookUp(() -> List.of(2, 3))).containsExactly(2, 3);
+    }
+
     @Test
     void aFullAnswerThatOutlastsAnyCacheIsComplete() {
         lookUp(() -> List.of(1, 2));
@@ -89,7 +126,7 @@ class PoolMembersTest {
         pool.onNoAnswer();
         assertThat(pool.forgetMissing(_ -> true)).isFalse();
 
-        pool.onAnswers(List.of(new Members("p.", all.members(), all.members().subList(2, 3))), 0);
+        pool.onAnswers(List.of(new Members("p.", all.members(), all.members().subList(2, 3), ttl)), 0);
         pool.forgetMissing(_ -> true);
         assertThat(numbers()).containsExactly(1, 2);
 
@@ -131,11 +168,13 @@ class PoolMembersTest {
         return IntStream.rangeClosed(1, last).boxed().toList();
     }
 
-    private static Members answer(List<Integer> numbers) {
+    private Members answer(List<Integer> numbers) {
         return new Members(
-                "p.",
+                origin,
                 numbers.stream()
                         .map(n -> new Member("127.0.0.1", n, 0, 0, "t."))
-                        .toList());
+                        .toList(),
+                List.of(),
+                ttl);
     }
 }
