@@ -101,8 +101,10 @@ final class ControlPlaneBuilder {
         var reconciler = new ConfigurationReconciler(context.configuration(), stored, targets);
         context.onStop(reconciler::close);
 
+        dataPlane.setDiscovering(true);
         reconciler.start(timers);
         discovery.awaitFirstLookups();
+        dataPlane.setDiscovering(false);
         if (heartbeat != null) {
             heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
             context.onStop(heartbeat.useRecorder().traffic()::flushAtStop);

@@ -75,7 +75,7 @@ public final class EventLoopState {
         this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies);
         this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
         this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
-        this.fallbacks = new FallbackRouter(clusters, shared);
+        this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
     }
 

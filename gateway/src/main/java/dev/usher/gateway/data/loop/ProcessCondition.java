@@ -26,6 +26,7 @@ public final class ProcessCondition {
     public final TokenByteLimiter tokenBytes;
     private final LogThrottle internalErrors;
     private final Ticker ticker;
+    private volatile boolean discovering;
     private volatile boolean shuttingDown;
     private volatile long keptUntilNanos;
     private volatile long keptNanos;
@@ -44,6 +45,15 @@ public final class ProcessCondition {
         return memory.scarce()
                 ? "the memory for buffers is nearly used up"
                 : overload.isShedding() ? overload.reason() : null;
+    }
+
+    /// Whether the start still waits for the pools' first answers from DNS.
+    public boolean isDiscovering() {
+        return discovering;
+    }
+
+    public void setDiscovering(boolean waits) {
+        discovering = waits;
     }
 
     /// @param spread within this time, one connection after the other begins to be closed after its response

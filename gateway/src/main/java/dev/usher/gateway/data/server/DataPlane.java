@@ -114,6 +114,11 @@ public final class DataPlane {
         openFiles.warnIfExceededBy(listeners.values());
     }
 
+    /// While the start waits for DNS, a pool without Directors does not turn to its fallback.
+    public void setDiscovering(boolean waits) {
+        condition.setDiscovering(waits);
+    }
+
     public boolean isSheddingLoad() {
         return condition.overloadReason() != null;
     }

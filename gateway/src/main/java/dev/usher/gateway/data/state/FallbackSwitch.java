@@ -42,6 +42,10 @@ public final class FallbackSwitch {
     private final long createdNanos;
     private final LongAdder activations = new LongAdder();
     private long lastOutageNanos;
+
+    /// Whether the first service was ever up or down. Until then it has not failed, so it need not prove itself.
+    private boolean firstWasChecked;
+
     private final ServiceFailureDetector firstRequests = new ServiceFailureDetector();
     private final ServiceFailureDetector fallbackRequests = new ServiceFailureDetector();
     private final Map<ServiceTarget, Failure> loggedFailures = new HashMap<>();
@@ -116,12 +120,13 @@ public final class FallbackSwitch {
         firstUp = first == Availability.UP;
         fallbackUp = fallback == Availability.UP;
         boolean next = switch (first) {
-            case UP -> outage && fallbackUp && nowNanos - lastOutageNanos < RETURN_NANOS;
+            case UP -> outage && firstWasChecked && fallbackUp && nowNanos - lastOutageNanos < RETURN_NANOS;
             case DOWN -> outage || fallbackUp;
             case EMPTY -> outage || fallbackUp && nowNanos - createdNanos >= DISCOVERY_NANOS;
             case UNCHECKED -> outage;
             case DISABLED -> false;
         };
+        firstWasChecked |= firstUp || first == Availability.DOWN;
         outage = next && fallback != Availability.DISABLED;
         forEachService(this::logChange);
         var failure = firstRequests.failure();

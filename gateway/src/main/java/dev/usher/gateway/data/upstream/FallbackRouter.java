@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Feeds each [FallbackSwitch] with the state of its services and the outcomes of their requests, and leads exchanges
@@ -26,13 +27,16 @@ public final class FallbackRouter {
     private final EventLoopClusters clusters;
     private final Map<Services, FallbackSwitch> switches;
     private final Ticker ticker;
+    private final BooleanSupplier discovering;
 
     /// The fallbacks of the snapshot, each with its number of changes when this event loop last looked.
     private final Map<Services, Long> seenChanges = new HashMap<>();
 
     private long snapshotVersion;
 
-    public FallbackRouter(EventLoopClusters clusters, DataPlaneDependencies shared) {
+    /// @param discovering whether the start still waits for DNS
+    public FallbackRouter(EventLoopClusters clusters, DataPlaneDependencies shared, BooleanSupplier discovering) {
+        this.discovering = discovering;
         this.clusters = clusters;
         this.switches = shared.fallbacks();
         this.ticker = shared.ticker();
@@ -190,7 +194,7 @@ public final class FallbackRouter {
             return Availability.UP;
         }
         if (cluster.cluster().directors().isEmpty()) {
-            return Availability.EMPTY;
+            return discovering.getAsBoolean() ? Availability.UNCHECKED : Availability.EMPTY;
         }
         return cluster.balancingState().anyEligibleUnchecked() ? Availability.UNCHECKED : Availability.DOWN;
     }

@@ -47,6 +47,16 @@ class FallbackSwitchTest {
         assertThat(after(1, EMPTY, UP)).isTrue();
     }
 
+    @Test
+    void aPoolThatFindsItsFirstDirectorsLateGetsItsTrafficAtOnce() {
+        assertThat(after(2, EMPTY, UP)).isTrue();
+        assertThat(after(0, UNCHECKED, UP)).isTrue();
+        assertThat(after(0, UP, UP)).isFalse();
+
+        assertThat(after(1, EMPTY, UP)).isTrue();
+        assertThat(after(29, UP, UP)).isTrue();
+    }
+
     private boolean after(int seconds, FallbackSwitch.Availability first, FallbackSwitch.Availability fallback) {
         time.advance(Duration.ofSeconds(seconds));
         state.update(first, fallback, time.nanos());
