@@ -19,9 +19,6 @@ record HttpExchangeRecorder(
 
     private static final System.Logger LOG = System.getLogger(HttpExchangeRecorder.class.getName());
 
-    /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
-    private static final int REMEMBERED_PATH_MAX = 2_100;
-
     @Override
     public boolean recordsRequests() {
         return connection.listener().recordsExchanges();
@@ -86,8 +83,6 @@ record HttpExchangeRecorder(
     private DecisionRecord record(ExchangeSummary summary, Timings timings) {
         var authenticated = summary.authenticatedOrNull();
         var director = summary.director();
-        var path = summary.path();
-        path = path == null || path.length() <= REMEMBERED_PATH_MAX ? path : path.substring(0, REMEMBERED_PATH_MAX);
         var subject = connection.certificate().subject();
         var client = subject == null ? null : new DeviceConnection(null, 0, subject);
         var token = authenticated == null ? null : authenticated.tokenName();
@@ -95,7 +90,7 @@ record HttpExchangeRecorder(
         return connection
                 .listener()
                 .newRecord(connection.peer(), summary.source(), summary.protocol())
-                .request(summary.requestId(), summary.method(), path)
+                .request(summary.requestId(), summary.method(), summary.path())
                 .routed(summary.routed(), authenticated != null, token)
                 .director(director == null ? null : director.name(), summary.choice(), summary.retries())
                 .response(summary.status(), summary.grpcStatus())

@@ -44,7 +44,9 @@ class IdentityHeadersIT {
             List.of("X-Debug"),
             false));
     private static final String FORGED = "X-Scope-OrgID: forged\r\nx-sCOPE-orgid: forged\r\nX_Scope_OrgID: forged\r\n"
-            + "X-Usher-Token-Name: forged\r\nX-Debug: forged\r\n";
+            + "X-Usher-Token-Name: forged\r\nX-Debug: forged\r\nX.Scope.OrgID: forged\r\nX~Debug: forged\r\n"
+            + "X.Usher.Token.Name: forged\r\nGrpc-Metadata-X-Scope-OrgID: forged\r\n"
+            + "Grpc-Metadata-X-Usher-Token-Name: forged\r\n";
     private static final String[] FORGED_HTTP2 = FORGED.toLowerCase(Locale.ROOT).split("\r\n");
 
     @Test
@@ -204,14 +206,8 @@ class IdentityHeadersIT {
                 var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
                 var client = RawClient.connect(gateway.port())) {
             var rest = "\r\nHost: a\r\nX-API-Key: key-a\r\nAuthorization: forged\r\n" + FORGED + "\r\n";
-            for (var start : List.of(
-                    "TRACE / HTTP/1.1",
-                    "trace / HTTP/1.1",
-                    "TRACK / HTTP/1.1",
-                    "tRacK http://a/ HTTP/1.1",
-                    "POST / HTTP/1.1\r\nX-HTTP-Method-Override: TRACE",
-                    "POST / HTTP/1.1\r\nX-HTTP-Method: PUT\r\nx_http_method: track, PUT",
-                    "GET / HTTP/1.1\r\nX-Method-Override: Trace")) {
+            for (var start :
+                    List.of("TRACE / HTTP/1.1", "trace / HTTP/1.1", "TRACK / HTTP/1.1", "tRacK http://a/ HTTP/1.1")) {
                 client.send(start + rest).reply();
                 assertThat(director.received().getLast().toString())
                         .as(start)
@@ -244,6 +240,65 @@ class IdentityHeadersIT {
                     client.response(id);
                 }
             }
+        }
+    }
+
+    @Test
+    void anOverrideToOrFromTraceIsRefusedWhereHeadersAreSet() throws IOException {
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO);
+                var plain = TestGatewayOptions.with(director).start()) {
+            for (var start : List.of(
+                    "POST / HTTP/1.1\r\nX-HTTP-Method-Override: TRACE",
+                    "POST / HTTP/1.1\r\nX-HTTP-Method: PUT\r\nx.http_method: track, PUT",
+                    "GET / HTTP/1.1\r\nX-Method-Override: GET, Trace",
+                    "POST /?_method=TRACE HTTP/1.1",
+                    "POST /?a=%&%5Fm%65thod=%74rack HTTP/1.1",
+                    "TRACE / HTTP/1.1\r\nX-HTTP-Method-Override: POST",
+                    "TRACE /?a;_method=POST HTTP/1.1")) {
+                assertThat(status(gateway, start)).as(start).isEqualTo(400);
+                assertThat(status(plain, start)).as(start).isEqualTo(200);
+            }
+            assertThat(director.received()).hasSize(7);
+
+            status(gateway, "POST /?_method=PUT&method=trace&a=_method=trace HTTP/1.1\r\nX-HTTP-Method: PUT");
+            assertIdentity(director.received().get(7));
+        }
+    }
+
+    @Test
+    void aPresentedTokenIsMaskedInTheLog() throws IOException {
+        var usher = "usher_" + "a".repeat(32);
+        String[][] cases = {
+            {"/v1/input/key-a", "DD-API-KEY: key-a", "/v1/input/*****"},
+            {"/key%2da/key-a.json", "X-API-Key: key-a", "/*******/*****.json"},
+            {"/xab+cd/ef==y/ab%2Bcd%2Fef%3D%3D", "Authorization: Token ab+cd/ef==", "/x**********y/" + "*".repeat(18)},
+            {"/key-bb/key-a", "X-API-Key: key-a\r\nAuthorization: Basic dTprZXktYmI=", "/******/*****"},
+            {"/" + "b".repeat(40) + "/c", "DD-API-KEY: " + "b".repeat(40), "/" + "*".repeat(40) + "/c"},
+            {"/" + usher, "Accept: */*", "/" + "*".repeat(38)},
+            {"/api/data", "DD-API-KEY: a", "/api/data"}
+        };
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director.port(), ServiceSettings.Protocol.AUTO)) {
+            for (int i = 0; i < cases.length; i++) {
+                try (var client = RawClient.connect(gateway.port())) {
+                    client.send("POST " + cases[i][0] + " HTTP/1.1\r\nHost: a\r\n" + cases[i][1] + "\r\n\r\n")
+                            .reply();
+                }
+                assertThat(gateway.logEntry(i).path()).isEqualTo(cases[i][2]);
+            }
+            assertThat(director.received().getFirst().toString()).contains("/v1/input/key-a");
+
+            status(gateway, "GET / HTTP/1.1\r\nX-Request-ID: 1-key-a");
+            assertThat(gateway.logEntry(cases.length).requestId()).isEqualTo("1-*****");
+        }
+    }
+
+    private static int status(TestGateway gateway, String start) throws IOException {
+        try (var client = RawClient.connect(gateway.port())) {
+            return client.send(start + "\r\nHost: a\r\nX-API-Key: key-a\r\n\r\n")
+                    .reply()
+                    .status();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
+import dev.usher.gateway.data.relay.http.message.TokenMask;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
@@ -105,11 +106,12 @@ public final class ExchangeSummary {
     }
 
     /// Creates the strings that only recorded requests need.
-    void keepRequestLine(HttpHead request) {
+    void keepRequestLine(HttpHead request, @Nullable String tokenHeader) {
         if (request.methodEnd > 0) {
             method = request.method(METHOD_LENGTH_MAX);
-            path = request.path();
-            requestId = request.requestId();
+            var mask = new TokenMask(request, tokenHeader);
+            path = mask.path();
+            requestId = mask.requestId();
         }
     }
 
@@ -245,7 +247,7 @@ public final class ExchangeSummary {
         return method;
     }
 
-    /// The path without its query; null when [#method()] is.
+    /// The path without its query and tokens; null when [#method()] is.
     public @Nullable String path() {
         return path;
     }

@@ -49,7 +49,7 @@ public final class HttpExchange extends RelayedExchange {
         super(client, context, startedNanos, headCompleteNanos);
         this.headRequest = request.head().methodIs("HEAD");
         if (stages().recorder().recordsRequests()) {
-            summary.keepRequestLine(request.head());
+            summary.keepRequestLine(request.head(), context.settings().http().tokenHeader());
         }
     }
 
@@ -169,17 +169,20 @@ public final class HttpExchange extends RelayedExchange {
             return false;
         }
         var moved = stages().authoriser().authoriseAtFallback(authenticated());
-        if (moved != null) {
-            outcome.onClusterFailed();
-            summary.authenticated = moved;
-            triedDirectors.clearIndexes();
+        if (moved == null || isAmbiguousAt(moved)) {
+            return false;
         }
-        return moved != null;
+        outcome.onClusterFailed();
+        summary.authenticated = moved;
+        triedDirectors.clearIndexes();
+        return true;
     }
 
     /// Leads a request for which no Director was picked yet to the other service of its route.
     public void sendAsTrial(AuthenticatedExchange trial) {
-        summary.authenticated = trial;
+        if (!isAmbiguousAt(trial)) {
+            summary.authenticated = trial;
+        }
     }
 
     public boolean waitsForConnection() {

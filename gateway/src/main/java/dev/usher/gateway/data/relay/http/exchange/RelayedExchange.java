@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.relay.http.message.EchoMethods;
 import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
@@ -213,7 +214,15 @@ public abstract class RelayedExchange {
             // The stages have no other rule with this cause.
             summary.detail = RequestRule.PARENT_SEGMENT.text;
         }
+        if (result instanceof StageResult.Passed<AuthenticatedExchange>(var passed) && isAmbiguousAt(passed)) {
+            summary.detail = RequestRule.METHOD_OVERRIDE.text;
+            return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST, passed.routed());
+        }
         return result;
+    }
+
+    boolean isAmbiguousAt(AuthenticatedExchange service) {
+        return EchoMethods.isAmbiguous(request.head(), service.routed().headers());
     }
 
     /// Checks whether the exchange is still allowed, and still goes to the same place, after the configuration

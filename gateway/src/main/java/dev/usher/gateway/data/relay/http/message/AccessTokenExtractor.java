@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.message;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the access token in a request's headers, and hides it from Directors.
@@ -16,6 +17,7 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     private static final String USHER_PREFIX = "usher_";
     private static final String SUBPROTOCOL = "bearer,";
     private static final byte[] NONE = {};
+    private static final List<ApiKeyForm> API_KEY_FORMS = List.of(ApiKeyForm.values());
 
     /// The later ones often carry a Director's own credential beside a token in an earlier one.
     private enum Place {
@@ -132,6 +134,24 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
                 }
                 if (head.field[i] == KnownHeader.SEC_WEBSOCKET_PROTOCOL) {
                     keepOtherSubprotocols(head, i);
+                }
+            }
+        }
+    }
+
+    /// Shows `mask` every token of the request, valid or not, in each form in which it could be valid.
+    static void showAll(HttpHead head, @Nullable String tokenHeader, TokenMask mask) {
+        var reader = new AccessTokenExtractor();
+        reader.listenersHeader = tokenHeader;
+        for (int i = 0; i < head.fieldCount; i++) {
+            for (int form = 0; form < API_KEY_FORMS.size(); form++) {
+                reader.apiKeyForm = API_KEY_FORMS.get(form);
+                var found = reader.examine(head, i);
+                if (found != null) {
+                    mask.hide(reader.candidate, reader.candidateStart, reader.candidateLength);
+                }
+                if (found != Place.VENDOR_AUTHORIZATION && found != Place.LISTENERS_HEADER) {
+                    break;
                 }
             }
         }

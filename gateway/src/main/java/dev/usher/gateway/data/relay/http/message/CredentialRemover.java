@@ -22,10 +22,10 @@ public final class CredentialRemover {
     private static final Set<String> NAMES = Set.of(
             "u", "p", "pwd", "sig", "code", "referer", "x-honeycomb-team", "uptrace-dsn", "sec-websocket-protocol");
 
-    private static final Pattern USHER_TOKEN = Pattern.compile("usher_[\\w-]{32}");
+    static final Pattern USHER_TOKEN = Pattern.compile("usher_[\\w-]{32}");
 
     /// A shorter text occurs in other values by chance.
-    private static final int TOKEN_LENGTH_MIN = 8;
+    static final int TOKEN_LENGTH_MIN = 8;
 
     private CredentialRemover() {}
 
@@ -37,7 +37,8 @@ public final class CredentialRemover {
                 ? null
                 : new String(presented.bytes(), presented.start(), presented.length(), StandardCharsets.ISO_8859_1);
         for (int i = 0; i < head.fieldCount; i++) {
-            boolean named = isCredential(head.text(head.lineStart[i], head.nameEnd[i]), names);
+            boolean named = isCredential(head.text(head.lineStart[i], head.nameEnd[i]), names)
+                    || IdentityFields.isAmong(names, head.bytes, head.lineStart[i], head.nameEnd[i]);
             if (named && !LoopMarks.isMark(head, i) || hasToken(head.value(i), token)) {
                 head.withheld[i] = true;
                 // Some known fields are written anew from their values.
@@ -83,7 +84,7 @@ public final class CredentialRemover {
                 || token != null && (text.contains(token) || decoded.contains(token));
     }
 
-    private static String decode(String text) {
+    static String decode(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException notEncoded) {

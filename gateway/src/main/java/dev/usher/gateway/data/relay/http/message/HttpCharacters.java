@@ -10,7 +10,8 @@ public final class HttpCharacters {
     /// Characters of methods, field names and codings.
     static final int TOKEN = 1;
 
-    static final int TOKEN_WITHOUT_UNDERSCORE = 1 << 1;
+    /// Letters, digits and `-`.
+    static final int PLAIN_NAME = 1 << 1;
 
     /// Characters of field names in HTTP/2.
     static final int LOWER_CASE_TOKEN = 1 << 9;
@@ -56,18 +57,18 @@ public final class HttpCharacters {
         return (CLASSES[b & 0xff] & VALUE) != 0;
     }
 
-    /// Converts `b` to lower case, and `_` to `-`, as some servers treat both names as the same field.
+    /// Converts `b` to lower case, and punctuation to `-`, as some servers treat such names as the same field.
     static byte foldNameByte(byte b) {
         return FOLD[b & 0xff];
     }
 
-    /// Whether the field name from `start` to `end` is `folded` after [#foldNameByte].
+    /// Whether the field name from `start` to `end` equals `folded` when both are read by [#foldNameByte].
     static boolean isFoldedName(byte[] bytes, int start, int end, String folded) {
         if (end - start != folded.length()) {
             return false;
         }
         for (int i = start; i < end; i++) {
-            if (foldNameByte(bytes[i]) != folded.charAt(i - start)) {
+            if (foldNameByte(bytes[i]) != foldNameByte((byte) folded.charAt(i - start))) {
                 return false;
             }
         }
@@ -106,7 +107,7 @@ public final class HttpCharacters {
             classes[c] = (short) (VISIBLE
                     | VALUE
                     | classUnless("\"(),/:;<=>?@[\\]{}", c, TOKEN)
-                    | classUnless("\"(),/:;<=>?@[\\]{}_", c, TOKEN_WITHOUT_UNDERSCORE)
+                    | (Character.isLetterOrDigit(c) || c == '-' ? PLAIN_NAME : 0)
                     | classUnless("\"#<>?\\^`{|}", c, TARGET)
                     | classUnless("\"(),/:;<=>?@[\\]{}ABCDEFGHIJKLMNOPQRSTUVWXYZ", c, LOWER_CASE_TOKEN)
                     | classUnless("#", c, QUERY)
@@ -126,7 +127,7 @@ public final class HttpCharacters {
     private static byte[] folds() {
         var folds = new byte[256];
         for (int c = 0; c < 256; c++) {
-            folds[c] = (byte) (c == '_' ? '-' : lower(c));
+            folds[c] = (byte) ((CLASSES[c] & (TOKEN | PLAIN_NAME)) == TOKEN ? '-' : lower(c));
         }
         return folds;
     }

@@ -208,7 +208,7 @@ public final class HttpHeadParser {
             if (position <= 0) {
                 return position;
             }
-            evaluateUnderscores(head, head.fieldCount);
+            evaluatePunctuation(head, head.fieldCount);
             if (!evaluateField(head, head.fieldCount++)) {
                 return MALFORMED;
             }
@@ -254,7 +254,7 @@ public final class HttpHeadParser {
                 && (valueStart == valueEnd || !isSpace(bytes[valueStart]) && !isSpace(bytes[valueEnd - 1]));
         head.field[i] = KnownHeader.of(bytes, nameStart, head.nameEnd[i]);
         head.withheld[i] = false;
-        evaluateUnderscores(head, i);
+        evaluatePunctuation(head, i);
         return check(head, RequestRule.HTTP2_FIELD, valid)
                 && switch (head.field[i]) {
                     case CONNECTION, KEEP_ALIVE, PROXY_CONNECTION, TRANSFER_ENCODING, UPGRADE ->
@@ -271,12 +271,13 @@ public final class HttpHeadParser {
         return b == ' ' || b == '\t';
     }
 
-    /// A known name with `_` for `-` is an ordinary field. But some servers read both names alike, so a Director does
-    /// not get one that it could take for a field that the gateway writes about the client or the body.
-    private static void evaluateUnderscores(HttpHead head, int i) {
+    /// A known name with other punctuation for `-` is an ordinary field. But some servers read both names
+    /// alike, so a Director does not get one that it could take for a field that the gateway writes about
+    /// the client or the body.
+    private static void evaluatePunctuation(HttpHead head, int i) {
         var imitated = head.field[i];
         if (imitated == KnownHeader.OTHER
-                || skip(head.bytes, head.lineStart[i], HttpCharacters.TOKEN_WITHOUT_UNDERSCORE) >= head.nameEnd[i]) {
+                || skip(head.bytes, head.lineStart[i], HttpCharacters.PLAIN_NAME) >= head.nameEnd[i]) {
             return;
         }
         head.field[i] = KnownHeader.OTHER;

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.snapshot.Token;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The fields that tell a Director who sent a request: the token's name, and the headers that the service sets. They
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class IdentityFields {
     static final IdentityFields NONE = new IdentityFields(ServiceHeaders.NONE, null, false, false);
 
-    /// The folded names of the fields whose value some servers take as the method.
-    private static final String[] METHOD_OVERRIDES = {"x-http-method-override", "x-http-method", "x-method-override"};
+    /// grpc-gateway takes this off a field's name, and passes the field on as metadata.
+    private static final String METADATA_PREFIX = "grpc-metadata-";
 
     private final ServiceHeaders headers;
     private final @Nullable Token token;
@@ -38,7 +39,7 @@ public final class IdentityFields {
         public IdentityFields of(AuthenticatedExchange exchange, HttpHead head) {
             var headers = exchange.routed().headers();
             boolean waived = exchange.routed().tokenWaived();
-            boolean echoed = !headers.replaced().isEmpty() && asksForEcho(head);
+            boolean echoed = !headers.replaced().isEmpty() && isEcho(head);
             if (last.waived != waived
                     || last.echoed != echoed
                     || last.headers != headers
@@ -68,31 +69,10 @@ public final class IdentityFields {
         this.lines = HttpCharacters.bytes(text.toString());
     }
 
-    private static boolean asksForEcho(HttpHead head) {
-        if (isEchoMethod(head.bytes, head.methodStart, head.methodEnd)) {
-            return true;
-        }
-        for (int i = 0; i < head.fieldCount; i++) {
-            if (isEchoMethod(head.bytes, head.valueStart[i], head.valueEnd[i]) && overridesMethod(head, i)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /// TRACK is the TRACE of IIS. Some servers ignore a method's case, or what follows it in an overriding field.
-    private static boolean isEchoMethod(byte[] bytes, int start, int end) {
-        return HttpCharacters.startsWith(bytes, start, end, "trace")
-                || HttpCharacters.startsWith(bytes, start, end, "track");
-    }
-
-    private static boolean overridesMethod(HttpHead head, int i) {
-        for (var name : METHOD_OVERRIDES) {
-            if (HttpCharacters.isFoldedName(head.bytes, head.lineStart[i], head.nameEnd[i], name)) {
-                return true;
-            }
-        }
-        return false;
+    /// TRACK is the TRACE of IIS. Some servers ignore a method's case.
+    static boolean isEcho(HttpHead head) {
+        return HttpCharacters.startsWith(head.bytes, head.methodStart, head.methodEnd, "trace")
+                || HttpCharacters.startsWith(head.bytes, head.methodStart, head.methodEnd, "track");
     }
 
     private static void append(StringBuilder text, String name, @Nullable String value) {
@@ -118,19 +98,28 @@ public final class IdentityFields {
 
     /// Whether the Director must not get the client's field with the name from `start` to `end`.
     boolean replaces(byte[] bytes, int start, int end) {
-        var names = headers.replaced();
+        return isAmong(headers.replaced(), bytes, start, end);
+    }
+
+    /// Whether a Director could take the field's name for one of `names`, or as metadata for one of `X-Usher-*`.
+    static boolean isAmong(List<String> names, byte[] bytes, int start, int end) {
         for (int i = 0; i < names.size(); i++) {
             if (HttpCharacters.isFoldedName(bytes, start, end, names.get(i))) {
                 return true;
             }
         }
-        return false;
+        int rest = start + METADATA_PREFIX.length();
+        if (rest >= end || !HttpCharacters.isFoldedName(bytes, start, rest, METADATA_PREFIX)) {
+            return false;
+        }
+        return KnownHeader.of(bytes, rest, end) == KnownHeader.X_USHER
+                || names.stream().anyMatch(name -> HttpCharacters.isFoldedName(bytes, rest, end, name));
     }
 
     /// @param trailer valid fields, each with its line break
     /// @param tokenHeader the folded name of a further field to leave out; null for none
     public byte[] withoutReplaced(byte[] trailer, @Nullable String tokenHeader) {
-        if (trailer.length == 0 || headers.replaced().isEmpty() && tokenHeader == null) {
+        if (trailer.length == 0) {
             return trailer;
         }
         var kept = new ByteArrayOutputStream(trailer.length);
@@ -138,7 +127,8 @@ public final class IdentityFields {
             int end = HttpCharacters.skip(trailer, start, HttpCharacters.VALUE) + 2;
             int nameEnd = HttpCharacters.skip(trailer, start, HttpCharacters.TOKEN);
             boolean isToken = tokenHeader != null && HttpCharacters.isFoldedName(trailer, start, nameEnd, tokenHeader);
-            if (!isToken && !replaces(trailer, start, nameEnd)) {
+            boolean isOwn = KnownHeader.of(trailer, start, nameEnd) == KnownHeader.X_USHER;
+            if (!isToken && !isOwn && !replaces(trailer, start, nameEnd)) {
                 kept.write(trailer, start, end - start);
             }
             start = end;

@@ -41,7 +41,7 @@ public enum KnownHeader {
         this.text = text;
     }
 
-    /// The field whose name is in `bytes` from `start` to `end`, ignoring case, with `_` read as `-`.
+    /// The field whose name is in `bytes` from `start` to `end`, ignoring case, with punctuation read as `-`.
     static KnownHeader of(byte[] bytes, int start, int end) {
         int length = end - start;
         if (length <= NAME_LENGTH_MAX) {

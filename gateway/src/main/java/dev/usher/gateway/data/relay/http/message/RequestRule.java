@@ -13,7 +13,8 @@ public enum RequestRule {
     CONTENT_LENGTH("Content-Length must appear once, as a number of at most 18 digits."),
     TRANSFER_ENCODING("Transfer-Encoding needs HTTP/1.1, and must be a list in which nothing follows chunked."),
     BOTH_LENGTHS("Content-Length and Transfer-Encoding must not appear together."),
-    IMITATED_FRAMING("Content-Length and Transfer-Encoding must not be spelled with an underscore."),
+    IMITATED_FRAMING(
+            "Content-Length and Transfer-Encoding must not be spelled with an underscore or other punctuation."),
     HOST("Host must appear once, as a host with an optional port."),
     EXPECT("Expect must be 100-continue."),
     CREDENTIALS("Authorization and X-API-Key must each appear at most once."),
@@ -27,6 +28,7 @@ public enum RequestRule {
     MISSING_BODY("The body must be as long as Content-Length says."),
     WEB_SOCKET("A WebSocket request must have no body, and must not be a gRPC call."),
     FORWARDED_ADDRESS("A trusted proxy must name the client by its IP address."),
+    METHOD_OVERRIDE("A method must not be overridden to or from TRACE or TRACK where the service sets headers."),
     PARENT_SEGMENT("The path must not have a .. segment where routes match by path.");
 
     /// Is written unescaped into JSON and `grpc-message`, so it has no quote, backslash or percent sign.

@@ -1,0 +1,67 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
+import java.util.Locale;
+
+/// TRACE and its twin TRACK of IIS, to which a server may answer with the request's headers. *Stateless.*
+public final class EchoMethods {
+    /// The folded names of the fields whose value some servers take as the method.
+    private static final String[] OVERRIDES = {"x-http-method-override", "x-http-method", "x-method-override"};
+
+    private static final String PARAMETER = "_method";
+
+    private EchoMethods() {}
+
+    /// Whether the service sets headers, and only its Director knows whether the request is an echo. With the headers
+    /// such a request might return a secret, and without them it might deliver data that has no tenant.
+    public static boolean isAmbiguous(HttpHead head, ServiceHeaders headers) {
+        if (headers.fixed().isEmpty() && headers.fromAttributes().isEmpty()) {
+            return false;
+        }
+        for (int i = 0; i < head.fieldCount; i++) {
+            if (overridesMethod(head, i) && (IdentityFields.isEcho(head) || namesEcho(head.value(i)))) {
+                return true;
+            }
+        }
+        return mayHaveParameter(head) && isAmbiguousByQuery(head);
+    }
+
+    private static boolean overridesMethod(HttpHead head, int i) {
+        for (var name : OVERRIDES) {
+            if (HttpCharacters.isFoldedName(head.bytes, head.lineStart[i], head.nameEnd[i], name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Spares most queries the decoding.
+    private static boolean mayHaveParameter(HttpHead head) {
+        for (int i = head.pathEnd; i < head.queryEnd; i++) {
+            if (head.bytes[i] == '%' || HttpCharacters.startsWith(head.bytes, i, head.queryEnd, "method")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isAmbiguousByQuery(HttpHead head) {
+        for (var parameter :
+                head.text(head.pathEnd + 1, head.queryEnd).replace(';', '&').split("&", -1)) {
+            var parts = parameter.split("=", 2);
+            var name = HttpCharacters.bytes(CredentialRemover.decode(parts[0]));
+            if (parts.length == 2
+                    && HttpCharacters.isFoldedName(name, 0, name.length, PARAMETER)
+                    && (IdentityFields.isEcho(head) || namesEcho(CredentialRemover.decode(parts[1])))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Servers differ in which item of a list they take.
+    private static boolean namesEcho(String value) {
+        var lower = value.toLowerCase(Locale.ROOT);
+        return lower.contains("trace") || lower.contains("track");
+    }
+}

@@ -1,0 +1,99 @@
+package dev.usher.gateway.data.relay.http.message;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/// The path and the id of a request for logs, `explain` and spans, with `*` for each character of a token.
+/// *Confined to one event loop.*
+public final class TokenMask {
+    /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
+    private static final int PATH_MAX = 2_100;
+
+    /// So many characters of a token count as the token, which bounds the work for each place in a text.
+    private static final int ENOUGH = 16;
+
+    private final HttpHead head;
+    private final int pathEnd;
+
+    /// A copy of the head's bytes; null until a token is found.
+    private byte @Nullable [] masked;
+
+    /// @param tokenHeader the folded name of the listener's header for tokens; null for none
+    public TokenMask(HttpHead head, @Nullable String tokenHeader) {
+        this.head = head;
+        this.pathEnd = Math.min(head.pathEnd, head.pathStart + PATH_MAX);
+        AccessTokenExtractor.showAll(head, tokenHeader, this);
+    }
+
+    public String path() {
+        return text(head.pathStart, pathEnd);
+    }
+
+    public String requestId() {
+        return text(head.requestIdStart, head.requestIdEnd);
+    }
+
+    /// A token that the gateway has made is known by its form, also if no header has it.
+    private String text(int start, int end) {
+        var text = new String(masked == null ? head.bytes : masked, start, end - start, StandardCharsets.ISO_8859_1);
+        return text.contains("usher_")
+                ? CredentialRemover.USHER_TOKEN
+                        .matcher(text)
+                        .replaceAll(found -> "*".repeat(found.group().length()))
+                : text;
+    }
+
+    void hide(byte[] token, int from, int length) {
+        hideIn(head.pathStart, pathEnd, token, from, length);
+        // A generated id stands after the message.
+        if (head.requestIdStart < head.length) {
+            hideIn(head.requestIdStart, head.requestIdEnd, token, from, length);
+        }
+    }
+
+    private void hideIn(int start, int end, byte[] token, int from, int length) {
+        int position = start;
+        while (position <= end - Math.min(length, ENOUGH)) {
+            int matchEnd = match(position, end, token, from, length);
+            if (matchEnd > position && !isChance(position, matchEnd, length)) {
+                masked = masked == null ? head.bytes.clone() : masked;
+                Arrays.fill(masked, position, matchEnd, (byte) '*');
+                position = matchEnd;
+            } else {
+                position++;
+            }
+        }
+    }
+
+    /// Where the token ends if it begins at `start`, as it is or percent-encoded; else `start`.
+    private int match(int start, int end, byte[] token, int from, int length) {
+        int position = start;
+        int matched = 0;
+        for (; matched < length && position < end; matched++) {
+            if (isEncoded(position, end, token[from + matched])) {
+                position += 3;
+            } else if (head.bytes[position] == token[from + matched]) {
+                position++;
+            } else {
+                break;
+            }
+        }
+        return matched >= Math.min(length, ENOUGH) ? position : start;
+    }
+
+    private boolean isEncoded(int position, int end, byte character) {
+        var bytes = head.bytes;
+        return bytes[position] == '%'
+                && position + 2 < end
+                && HttpCharacters.lower(bytes[position + 1]) == HexFormat.of().toHighHexDigit(character)
+                && HttpCharacters.lower(bytes[position + 2]) == HexFormat.of().toLowHexDigit(character);
+    }
+
+    /// A short token within a word is there by chance.
+    private boolean isChance(int start, int end, int length) {
+        return length < CredentialRemover.TOKEN_LENGTH_MIN
+                && (Character.isLetterOrDigit(head.bytes[start - 1]) || Character.isLetterOrDigit(head.bytes[end]));
+    }
+}
