@@ -135,8 +135,8 @@ class DeviceNamespacesIT {
     void byDefaultTheDirectorSeesTheGateway() throws Exception {
         try (var director = listen(Setup.UNCHANGED);
                 var _ = send(Setup.UNCHANGED);
-                var accepted = accept(director)) {
-            assertThat(accepted.getInetAddress().getHostAddress()).isEqualTo(address(GATEWAY));
+                var accepted = director.next(LIMIT)) {
+            assertThat(accepted.socket().getInetAddress().getHostAddress()).isEqualTo(address(GATEWAY));
             assertThat(lines(accepted).readLine()).isEqualTo(MESSAGE);
         }
     }
@@ -146,9 +146,9 @@ class DeviceNamespacesIT {
     void theProxyHeaderHasTheDevicesAddressAndPort(Setup setup) throws Exception {
         try (var director = listen(setup);
                 var device = send(setup);
-                var accepted = accept(director)) {
-            var start = ByteBuffer.wrap(accepted.getInputStream().readNBytes(16));
-            var addresses = ByteBuffer.wrap(accepted.getInputStream().readNBytes(start.getChar(14)));
+                var accepted = director.next(LIMIT)) {
+            var start = ByteBuffer.wrap(accepted.in().readNBytes(16));
+            var addresses = ByteBuffer.wrap(accepted.in().readNBytes(start.getChar(14)));
 
             assertThat(new String(start.array(), ISO_8859_1)).startsWith("\r\n\r\n\0\r\nQUIT\n!\021");
             assertThat(addresses.getInt()).isEqualTo(asInt(device.getLocalAddress()));
@@ -163,7 +163,7 @@ class DeviceNamespacesIT {
     void theSyslogHeaderHasTheDevicesAddress() throws Exception {
         try (var director = listen(Setup.SYSLOG_HEADER);
                 var _ = send(Setup.SYSLOG_HEADER);
-                var accepted = accept(director)) {
+                var accepted = director.next(LIMIT)) {
             assertThat(lines(accepted).readLine())
                     .isEqualTo(MESSAGE.replace("- denied", "[origin ip=\"" + address(DEVICE) + "\"] denied"));
         }
@@ -174,8 +174,8 @@ class DeviceNamespacesIT {
     void aTransparentConnectionComesFromTheDevicesAddress(Setup setup) throws Exception {
         try (var director = listen(setup);
                 var _ = send(setup);
-                var accepted = accept(director)) {
-            assertThat(accepted.getInetAddress().getHostAddress()).isEqualTo(address(DEVICE));
+                var accepted = director.next(LIMIT)) {
+            assertThat(accepted.socket().getInetAddress().getHostAddress()).isEqualTo(address(DEVICE));
             assertThat(lines(accepted).readLine()).isEqualTo(MESSAGE);
         }
     }
@@ -186,11 +186,12 @@ class DeviceNamespacesIT {
         var setup = Setup.EARLY_CONFIRMATION;
         try (var director = listen(setup);
                 var device = send(setup)) {
-            try (var first = accept(director)) {
+            try (var first = director.next(LIMIT)) {
                 assertThat(lines(first).readLine()).isEqualTo(MESSAGE);
                 network.drop(NamespaceNetwork.PacketFilter.ALL, List.of(GATEWAY), List.of(DIRECTOR));
                 device.getOutputStream().write("<13>on its way\n".getBytes(ISO_8859_1));
-                var halfClosed = "ss -Htn state fin-wait-1 state fin-wait-2 dport = :" + setup.port();
+                var halfClosed = "ss -Htn state fin-wait-1 state fin-wait-2 sport = :"
+                        + first.socket().getPort();
                 Eventually.holds(
                         "the gateway has half-closed",
                         LIMIT,
@@ -199,16 +200,14 @@ class DeviceNamespacesIT {
                 network.removeDropRules();
             }
 
-            try (var second = accept(director)) {
+            try (var second = director.next(LIMIT)) {
                 assertThat(lines(second).lines()).contains("<13>on its way");
             }
         }
     }
 
-    private static ServerSocket listen(Setup setup) throws Exception {
-        var server = openIn(DIRECTOR, () -> new ServerSocket(setup.port()));
-        server.setSoTimeout((int) LIMIT.toMillis());
-        return server;
+    private static MessageConnections listen(Setup setup) throws Exception {
+        return new MessageConnections(openIn(DIRECTOR, () -> new ServerSocket(setup.port())));
     }
 
     private static Socket send(Setup setup) throws Exception {
@@ -217,14 +216,8 @@ class DeviceNamespacesIT {
         return socket;
     }
 
-    private static Socket accept(ServerSocket server) throws IOException {
-        var socket = server.accept();
-        socket.setSoTimeout((int) LIMIT.toMillis());
-        return socket;
-    }
-
-    private static BufferedReader lines(Socket socket) throws IOException {
-        return new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+    private static BufferedReader lines(MessageConnections.Accepted accepted) {
+        return new BufferedReader(new InputStreamReader(accepted.in(), ISO_8859_1));
     }
 
     private static <T> T openIn(String node, Callable<T> opening) throws Exception {
