@@ -349,13 +349,16 @@ class DiscoveryIT {
                     LIMIT,
                     () -> gateway.adminApi().metrics().keySet().stream()
                             .noneMatch(series -> series.matches(".*edge-127\\.(9|0\\.8\\.[3-8]).*")));
-            var sockets = ExternalProgram.run(
-                    Objects.requireNonNull(gateway.accessLog().getParent()), "ss", "-Htnp");
-            assertThat(sockets.lines()
-                            .filter(line ->
-                                    line.contains("pid=" + gateway.process().pid() + ",")))
-                    .isNotEmpty()
-                    .noneMatch(line -> line.matches(".*127\\.(9|0\\.8\\.[3-8]).*"));
+            // The empty connection to a syslog Director outlasts its last messages by a second.
+            Eventually.holds("no socket is left", Duration.ofSeconds(10), () -> {
+                var sockets = ExternalProgram.run(
+                                Objects.requireNonNull(gateway.accessLog().getParent()), "ss", "-Htnp")
+                        .lines()
+                        .filter(line -> line.contains("pid=" + gateway.process().pid() + ","))
+                        .toList();
+                assertThat(sockets).isNotEmpty();
+                return sockets.stream().noneMatch(line -> line.matches(".*127\\.(9|0\\.8\\.[3-8]).*"));
+            });
         }
     }
 

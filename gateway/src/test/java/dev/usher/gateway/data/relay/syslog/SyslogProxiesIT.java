@@ -38,7 +38,13 @@ class SyslogProxiesIT {
     private int sent;
 
     @ParameterizedTest
-    @CsvSource({"haproxy, SYSLOG_NG", "haproxy, RSYSLOG", "nginx, SYSLOG_NG", "nginx, RSYSLOG"})
+    @CsvSource({
+        "haproxy, SYSLOG_NG",
+        "haproxy, RSYSLOG",
+        "nginx, RSYSLOG",
+        // Otherwise nginx closes before syslog-ng, when it resumes, rejects all but ten of the connections that wait.
+        "nginx with proxy_half_close, SYSLOG_NG"
+    })
     void everyMessageArrives(String proxyName, SyslogDaemon daemon) throws IOException {
         try (var proxy = startProxy(proxyName);
                 var gateway = TestGatewayOptions.with()
@@ -122,7 +128,7 @@ class SyslogProxiesIT {
     }
 
     private ExternalProgram startProxy(String name) throws IOException {
-        var file = folder.resolve(name + ".conf");
+        var file = folder.resolve("proxy.conf");
         boolean haproxy = name.equals("haproxy");
         // HAProxy's timeouts are those of Debian's file.
         var configuration = haproxy ? """
@@ -139,9 +145,9 @@ class SyslogProxiesIT {
                 master_process off;
                 pid nginx.pid;
                 events {}
-                stream { server { listen 127.0.0.1:%d; proxy_pass 127.0.0.1:%d; } }
+                stream { server { listen 127.0.0.1:%d; proxy_pass 127.0.0.1:%d; proxy_half_close %s; } }
                 """;
-        Files.writeString(file, configuration.formatted(proxyPort, collectorPort));
+        Files.writeString(file, configuration.formatted(proxyPort, collectorPort, name.equals("nginx") ? "off" : "on"));
         var proxy = ExternalProgram.start(
                 folder,
                 haproxy
