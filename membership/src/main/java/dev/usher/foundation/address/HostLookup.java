@@ -31,8 +31,7 @@ public sealed interface HostLookup permits HostLookup.Literal, RefreshedHostLook
     }
 
     /// The address in use of each host name of this process, for one that replaces it. That process would not know
-    /// which
-    /// ports are forgotten, so it gets no address of a host that has one.
+    /// which ports are forgotten, so it gets no address of a host that has one.
     static Map<String, String> addressesInUse(int namesMax) {
         var addresses = new HashMap<String, String>();
         for (var lookup : HostLookups.all()) {

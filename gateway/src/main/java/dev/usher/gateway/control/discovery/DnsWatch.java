@@ -30,9 +30,8 @@ final class DnsWatch {
     /// Shorter than a stranger at a missing Director's address needs to pass the health checks.
     private static final Duration MISSING_CHECK_INTERVAL = Duration.ofMillis(100);
 
-    /// While the answers of a look-up lack a member, the question is repeated at once. That tells a changing subset
-    /// from
-    /// a scale-down without delaying the scale-down. A slow server is asked less often.
+    /// While the answers of a look-up lack a member, the question is repeated at once. That tells a changing
+    /// subset from a scale-down without delaying the scale-down. A slow server is asked less often.
     private static final int ANSWERS_MAX = 16;
 
     private static final int ANSWERS_MIN = 3;

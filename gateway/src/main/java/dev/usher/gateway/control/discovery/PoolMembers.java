@@ -101,8 +101,7 @@ final class PoolMembers {
     }
 
     /// Whether a full answer brings a member back in exchange for another. A return to an earlier answer does not
-    /// count,
-    /// because a rollback and two caches of different age cause that too.
+    /// count, because a rollback and two caches of different age cause that too.
     private boolean isNewDraw(Set<String> answer) {
         var last = history.getFirst();
         return answer.size() == longestAnswer

@@ -5,12 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Whether an endpoint that gets syslog holds an empty connection, and so whether its closes confirm messages.
 ///
-/// A syslog server closes a connection when it has read the end. But a proxy also closes one when its collector dies or
-/// cannot be reached, and so does a server that is being stopped. All of those end an empty connection too. So **a
-/// close
-/// is a confirmation only if the endpoint has held an empty connection from before the closed one was opened until
-/// after
-/// the close.** One event loop keeps such connections open and reports here. *Thread-safe:* one monitor.
+/// A syslog server closes a connection when it has read the end. But a proxy also closes one when its collector
+/// dies or cannot be reached, and so does a server that is being stopped. All of those end an empty connection
+/// too. So **a close is a confirmation only if the endpoint has held an empty connection from before the closed
+/// one was opened until after the close.** One event loop keeps such connections open and reports here.
+/// *Thread-safe:* one monitor.
 public final class HoldStatus {
     /// How long the empty connection must outlive a close. An endpoint that fails ends all connections within this
     /// time.

@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// when it has read its end. So if the Director closes in order after the gateway has half-closed, it has read
 /// everything, unless it had another reason just then ([HoldStatus]).
 ///
-/// A connection that a proxy gives up, or that its collector rejects, is closed as well. So the gateway half-closes
-/// only a
-/// connection that has outlived a younger, empty one, the *question*.
+/// A connection that a proxy gives up, or that its collector rejects, is closed as well. So the gateway
+/// half-closes only a connection that has outlived a younger, empty one, the *question*.
 ///
 /// A Director that ends its output first has either closed its socket, or asks its senders to leave and reads on, as
 /// Vector does. Only the first answers further data with a reset, so a probe tells them apart. If it dies with unread

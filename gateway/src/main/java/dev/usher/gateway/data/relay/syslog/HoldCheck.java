@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps an empty connection open to one endpoint without a gap, and reports to its [HoldStatus].
 ///
-/// It works in rounds. A round opens the *candidate*, and then a second connection, the *question*, whose output it
-/// ends
-/// at once. A proxy without a collector gives up the older connection first, however long it retries. So if the
-/// question
-/// is closed and the candidate then stays open, a collector is there. The candidate has been held, and is closed once
-/// that of the next round has outlived its question. No connection gets old enough for an idle timeout. *Confined to
-/// one event loop.*
+/// It works in rounds. A round opens the *candidate*, and then a second connection, the *question*, whose output
+/// it ends at once. A proxy without a collector gives up the older connection first, however long it retries. So
+/// if the question is closed and the candidate then stays open, a collector is there. The candidate has been held,
+/// and is closed once that of the next round has outlived its question. No connection gets old enough for an idle
+/// timeout. *Confined to one event loop.*
 public final class HoldCheck {
     private static final Duration PERIOD = Duration.ofMillis(100);
 

@@ -6,10 +6,9 @@ import java.time.Duration;
 
 /// Decides whether the messages with which connections of a [SyslogForwarder] break are harmful.
 ///
-/// Connections also break because a Director fails, or refuses everything. So messages are given up only when their
-/// last
-/// attempt has gone to a Director that took other messages since the attempt before. Later messages may pass them for
-/// that purpose. *Confined to one event loop.*
+/// Connections also break because a Director fails, or refuses everything. So messages are given up only when
+/// their last attempt has gone to a Director that took other messages since the attempt before. Later messages may
+/// pass them for that purpose. *Confined to one event loop.*
 final class MessageTrial {
     private final MessageQueue queue;
     private final UpstreamCallbacks callbacks;

@@ -81,9 +81,8 @@ class SyslogHoldIT extends HoldCheckScenario {
         }
     }
 
-    /// A collector that stops in order ends its output on all connections and reads on, and a proxy passes a death on
-    /// in
-    /// the same way.
+    /// A collector that stops in order ends its output on all connections and reads on, and a proxy passes a death
+    /// on in the same way.
     @Test
     void aDirectorThatEndsItsOutputOnAllConnectionsHasNotConfirmed() throws IOException {
         try (var gateway = options("").director("second", second.port()).start();
