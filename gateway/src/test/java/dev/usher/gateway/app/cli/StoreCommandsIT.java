@@ -104,7 +104,7 @@ class StoreCommandsIT extends CommandFixture {
         assertThat(usher("disable", "director", "d-1")).isOne();
         assertThat(err.toString()).endsWith("[409 director_in_cluster]\n");
         assertThat(usher("enable", "cluster", "none")).isOne();
-        assertThat(err.toString()).endsWith("There is no cluster named none. [404 cluster_not_found]\n");
+        assertThat(err.toString()).contains("There is no cluster named none. [404 cluster_not_found]\nThese exist: ");
         assertThat(usher("enable", "roof", "none")).isEqualTo(2);
         assertThat(usher("enable", "cluster", "a/b")).isEqualTo(2);
     }

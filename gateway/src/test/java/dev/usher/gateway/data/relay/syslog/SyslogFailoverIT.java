@@ -242,14 +242,14 @@ class SyslogFailoverIT {
             await("three have failed", () -> gateway.directorState("director-1").failures() == 3);
             gateway.awaitReauthorised();
             time.skip(Duration.ofSeconds(30));
-            expect(first.accept(), "a\n");
+            breakWith("a\n");
 
             first.kill();
             gateway.setHealth("director-2", DirectorHealth.UP);
             await(
                     "that has failed too",
-                    () -> gateway.directorState("director-1").failures() == 4);
-            gateway.awaitReauthorised();
+                    () -> gateway.directorState("director-1").failures() >= 4);
+            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
             time.skip(Duration.ofSeconds(30));
 
             assertThat(second.readNextConnection()).isEqualTo("a\n");

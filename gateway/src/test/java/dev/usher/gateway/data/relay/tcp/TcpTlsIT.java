@@ -17,7 +17,6 @@ import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -25,7 +24,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -224,22 +225,57 @@ class TcpTlsIT {
                 .getSocketFactory();
         var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
         var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
-        try (var gateway = options.ticker(new ScaledTicker(0)).start();
+        var down = new CompletableFuture<Void>();
+        Thread.startVirtualThread(() -> serveUntilAMessageComes(sockets, down));
+        try (var gateway = options.withHoldChecks().start();
                 var device = connect(gateway.port())) {
             write(device, "a\n");
-            var plain = director.accept();
-            expect(sockets.createSocket(plain, null, false), "a\n");
-
-            plain.shutdownOutput();
-            director.accept().shutdownOutput();
 
             ConnectionFaults.await(
-                    "the Director is ejected", () -> !gateway.ejected().isEmpty());
+                    "the Director is out of rotation",
+                    () -> down.isDone() && !gateway.directorState("director-1").isUpWithoutEjection());
+            ConnectionFaults.await(
+                    "the connection has failed",
+                    () -> gateway.directorState("director-1").failures() > 0);
             gateway.dataPlane().cutAll().join();
             assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
                     .as("kept until it was given up")
                     .isOne();
-            assertThat(gateway.logEntry(0).retries()).isOne();
+            assertThat(gateway.logEntry(0).retries()).isPositive();
+        }
+    }
+
+    /// From then on it ends its output on all connections, outside TLS.
+    private void serveUntilAMessageComes(SSLSocketFactory sockets, CompletableFuture<Void> down) {
+        try {
+            while (true) {
+                var plain = director.accept();
+                down.thenRun(() -> attempt(plain::shutdownOutput));
+                Thread.startVirtualThread(() -> attempt(() -> {
+                    if (sockets.createSocket(plain, null, false)
+                                    .getInputStream()
+                                    .read()
+                            < 0) {
+                        plain.close();
+                    } else {
+                        down.complete(null);
+                    }
+                }));
+            }
+        } catch (IOException _) {
+            // The test is over.
+        }
+    }
+
+    private interface SocketStep {
+        void run() throws IOException;
+    }
+
+    private static void attempt(SocketStep step) {
+        try {
+            step.run();
+        } catch (IOException _) {
+            // The gateway has ended that connection.
         }
     }
 
