@@ -44,6 +44,7 @@ class GoingBackIT {
     }
 
     @Test
+    @Tag("soak")
     void theLastReleaseServesThePoolsAndHeadersThatThisVersionHasStored() throws Exception {
         try (var director = StubDirector.answering("stub");
                 var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {

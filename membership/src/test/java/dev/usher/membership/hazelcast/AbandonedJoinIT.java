@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("soak")
 class AbandonedJoinIT {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

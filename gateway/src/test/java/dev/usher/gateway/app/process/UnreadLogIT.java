@@ -118,6 +118,7 @@ class UnreadLogIT {
     }
 
     @Test
+    @Tag("soak")
     void aSidecarJoinsAndStops() throws Exception {
         var file = Files.writeString(folder.resolve("sidecar.yaml"), """
                 version: 1

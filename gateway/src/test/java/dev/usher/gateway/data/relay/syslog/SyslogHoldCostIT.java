@@ -119,7 +119,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void aDrainWaitsForTheVerdictSoThatTheStopRepeatsNothing() throws IOException {
         try (var gateway = options("").director("second", second.port()).start();
                 var device = connect(gateway.port())) {

@@ -101,7 +101,7 @@ class SyslogHoldIT extends HoldCheckScenario {
 
     /// As when the collector's machine has vanished: the proxy's old connections see no end.
     @Test
-    @Tag("full")
+    @Tag("soak")
     void anOlderConnectionDoesNotVouchForAProxyThatGivesUpNewOnes() throws IOException {
         try (var gateway = alone("")) {
             send(gateway, "a\n");
@@ -119,7 +119,7 @@ class SyslogHoldIT extends HoldCheckScenario {
 
     /// Behind a proxy, a connection that syslog-ng rejects at its limit is closed in order, also long after its end.
     @Test
-    @Tag("full")
+    @Tag("soak")
     void aCollectorThatResumesAndRejectsWhatWaitedHasNotConfirmed() throws IOException {
         try (var gateway = alone("")) {
             sendOneByOne(gateway, 1);
