@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md`.
-@Tag("full")
+@Tag("soak")
 class GoingBackIT {
 
     @TempDir
@@ -44,7 +44,6 @@ class GoingBackIT {
     }
 
     @Test
-    @Tag("soak")
     void theLastReleaseServesThePoolsAndHeadersThatThisVersionHasStored() throws Exception {
         try (var director = StubDirector.answering("stub");
                 var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
@@ -61,7 +60,6 @@ class GoingBackIT {
     }
 
     @Test
-    @Tag("soak")
     void theSecondReleaseServesOncePoolsAndNewerSettingsAreRemoved() throws Exception {
         try (var director = StubDirector.answering("stub");
                 var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {

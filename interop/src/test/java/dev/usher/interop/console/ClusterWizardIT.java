@@ -78,6 +78,7 @@ class ClusterWizardIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void errorsStandAtTheirFieldsAndTheFirstFaultyStepOpens() {
         fleet().managed("err-1", "err-2", "err-3");
         fleet().managed("err-4");

@@ -160,6 +160,7 @@ class QuickstartIT {
 
     /// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
     @Test
+    @Tag("soak")
     void commandsGetTheirStartupCache() throws Exception {
         var prepare = new ProcessBuilder(launcher.toString(), "prepare")
                 .redirectErrorStream(true)

@@ -69,6 +69,7 @@ class QueryPlansIT {
     private Path folder = Path.of("");
 
     @Test
+    @Tag("soak")
     void everyStatementUsesAnIndexOnSqlite() throws Exception {
         var file = folder.resolve("usher.db");
         var statements = recordStatements(new SqliteDatabase(file));
