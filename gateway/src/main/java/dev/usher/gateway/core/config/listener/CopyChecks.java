@@ -28,7 +28,8 @@ final class CopyChecks {
         boolean possible = sourceAddress == null
                 || !(protocol instanceof HttpListenerSettings)
                         && switch (sourceAddress) {
-                            case NONE, PROXY_V2 -> true;
+                            case NONE -> true;
+                            case PROXY_V2 -> protocol instanceof TcpListenerSettings || protocol.sendsDatagrams();
                             case PROXY_V1 -> protocol instanceof TcpListenerSettings;
                             case SYSLOG_HEADER ->
                                 !(protocol instanceof UdpListenerSettings udp)

@@ -25,6 +25,16 @@ public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListen
     /// Whether clients send a token when the cluster asks for one, without the listener saying how.
     boolean carriesTokens();
 
+    /// Null unless Directors get syslog messages over TCP.
+    default @Nullable SyslogSettings syslog() {
+        return null;
+    }
+
+    /// Whether the services of this listener's routes are UDP ports.
+    default boolean sendsDatagrams() {
+        return false;
+    }
+
     /// Null if the listener keeps nothing on disk.
     default @Nullable SpoolSettings spool() {
         return null;

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config.listener;
 import static dev.usher.foundation.setting.Keys.bool;
 import static dev.usher.foundation.setting.Keys.choice;
 import static dev.usher.foundation.setting.Keys.duration;
+import static dev.usher.foundation.setting.Keys.flat;
 import static dev.usher.foundation.setting.Keys.intSize;
 import static dev.usher.foundation.setting.Keys.section;
 
@@ -10,7 +11,9 @@ import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import java.time.Duration;
 
-/// How a TCP listener finds syslog messages, and how long it keeps them.
+/// How a listener finds syslog messages, sends them over TCP, and how long it keeps them.
+///
+/// @param framing `NONE` for a UDP listener, where each datagram is one message
 public record SyslogSettings(
         Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend, Messages messages) {
 
@@ -20,6 +23,11 @@ public record SyslogSettings(
                     + " a connection ends with its Director, and `director_framing`, `spread`, `resend` and"
                     + " `messages` are not allowed.");
 
+    static final Key<Boolean> RESEND = choice("resend", Resend.ON)
+            .map(resend -> resend == Resend.ON, on -> on ? Resend.ON : Resend.OFF)
+            .doc("on: messages that a failed Director may not have read are sent again, and some arrive"
+                    + " twice. off: they are not, and some are lost.");
+
     static final Section<SyslogSettings> KEYS = Section.of(
             SyslogSettings.class,
             FRAMING,
@@ -28,10 +36,7 @@ public record SyslogSettings(
                             + " a message becomes a space."),
             withFraming(bool("spread", false))
                     .doc("Deals the messages of each connection out to all Directors; their order is lost."),
-            withFraming(choice("resend", Resend.ON))
-                    .map(resend -> resend == Resend.ON, on -> on ? Resend.ON : Resend.OFF)
-                    .doc("on: messages that a failed Director may not have read are sent again, and some arrive"
-                            + " twice. off: they are not, and some are lost."),
+            withFraming(RESEND),
             withFraming(section("messages", Messages.KEYS))
                     .orElse(Messages.KEYS.defaults())
                     .doc("Limits for the messages of one connection."));
@@ -61,13 +66,7 @@ public record SyslogSettings(
         OFF
     }
 
-    record Messages(
-            int messageBytesMax,
-            int queueBytes,
-            Duration queueTimeout,
-            int windowBytes,
-            Duration confirmInterval,
-            Duration confirmTimeout) {
+    record Messages(int messageBytesMax, int queueBytes, Duration queueTimeout, Confirmations confirmations) {
         static final Section<Messages> KEYS = Section.of(
                 Messages.class,
                 intSize("max_size", "64KiB", "480B", "1MiB")
@@ -81,6 +80,12 @@ public record SyslogSettings(
                         .doc("If no Director takes a message for this long and the queue is full, the Device's"
                                 + " connection is closed. The queue of a closed connection is dropped after this"
                                 + " time."),
+                flat("confirmations", Confirmations.KEYS));
+    }
+
+    record Confirmations(int windowBytes, Duration confirmInterval, Duration confirmTimeout) {
+        static final Section<Confirmations> KEYS = Section.of(
+                Confirmations.class,
                 intSize("resend_window", "8MiB", "1KiB", "1GiB")
                         .in("windowBytes")
                         .doc("After this many bytes, the Director has to confirm what it got. For that the gateway ends"
@@ -107,15 +112,15 @@ public record SyslogSettings(
     }
 
     public int windowBytes() {
-        return messages.windowBytes;
+        return messages.confirmations.windowBytes;
     }
 
     public Duration confirmInterval() {
-        return messages.confirmInterval;
+        return messages.confirmations.confirmInterval;
     }
 
     public Duration confirmTimeout() {
-        return messages.confirmTimeout;
+        return messages.confirmations.confirmTimeout;
     }
 
     static <T> Key<T> withFraming(Key<T> key) {

@@ -30,8 +30,11 @@ public record UdpListenerSettings(
         SourceAddressMode sourceAddress,
         int receiveBufferBytes,
         Duration batchDelay,
+        DirectorTransport transport,
         @Nullable SpoolSettings spool)
         implements ListenerProtocol {
+
+    private static final int MESSAGE_BYTES_MAX = 64 * 1024;
 
     private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
             .doc("netflow_v9, ipfix, sflow, or auto for all of them and NetFlow v5: each observation domain"
@@ -62,6 +65,7 @@ public record UdpListenerSettings(
             duration("batch_delay", "1ms", "0s", "20ms")
                     .doc("While datagrams arrive in quick succession, they are read at this interval, which saves"
                             + " most of the CPU time. At most 1ms is used for each MiB of receive buffer."),
+            flat("transport", DirectorTransport.KEYS),
             SpoolSettings.UDP);
 
     /// As the file has them; the session limits in force are those of [ListenerLimits].
@@ -147,6 +151,24 @@ public record UdpListenerSettings(
         return false;
     }
 
+    @Override
+    public boolean sendsDatagrams() {
+        return transport.directorProtocol() == DirectorTransport.Protocol.UDP;
+    }
+
+    @Override
+    public @Nullable SyslogSettings syslog() {
+        if (sendsDatagrams()) {
+            return null;
+        }
+        return new SyslogSettings(
+                SyslogSettings.Framing.NONE,
+                transport.directorFraming(),
+                session == SessionMode.NONE,
+                transport.resend(),
+                new SyslogSettings.Messages(MESSAGE_BYTES_MAX, limits.queueSize, timeouts.queue, transport.messages()));
+    }
+
     /// Whether datagrams can be relayed without a session, by a socket that Devices share.
     public boolean allowsSharedSockets() {
         return session != SessionMode.REQUEST_REPLY
@@ -165,6 +187,7 @@ public record UdpListenerSettings(
                 Objects.requireNonNullElse(copy.sourceAddress(), sourceAddress),
                 receiveBufferBytes,
                 batchDelay,
+                transport,
                 null);
     }
 
@@ -173,7 +196,10 @@ public record UdpListenerSettings(
     }
 
     ListenerTimeouts listenerTimeouts() {
-        return new ListenerTimeouts(Duration.ZERO, Duration.ZERO, timeouts.idle, Duration.ZERO, timeouts.reply);
+        var connect = sendsDatagrams()
+                ? Duration.ZERO
+                : ListenerTimeouts.TCP.defaults().connect();
+        return new ListenerTimeouts(Duration.ZERO, Duration.ZERO, timeouts.idle, connect, timeouts.reply);
     }
 
     /// Reports keys that contradict each other.
@@ -216,6 +242,33 @@ public record UdpListenerSettings(
                     "session",
                     "none (expected: source or request_reply with source_address: transparent, which needs a socket for"
                             + " each Device)");
+        }
+        if (!sendsDatagrams()) {
+            checkTcpToDirectors(values);
+        }
+    }
+
+    private void checkTcpToDirectors(Values values) {
+        if (flow != FlowProtocol.NONE) {
+            values.mistake("director_protocol", "tcp (expected: udp with flow, as flows are not syslog)");
+        }
+        if (session == SessionMode.REQUEST_REPLY) {
+            values.mistake(
+                    "session",
+                    "request_reply (expected: none or source with director_protocol: tcp, as syslog has no replies)");
+        }
+        if (sourceAddress == SourceAddressMode.PROXY_V2 || sourceAddress == SourceAddressMode.TRANSPARENT) {
+            values.mistake(
+                    "source_address",
+                    lowerCaseName(sourceAddress)
+                            + " (expected: none or syslog_header with director_protocol: tcp, as Devices share"
+                            + " connections)");
+        }
+        if (spool != null && spool.replayRate() != null) {
+            values.warning(
+                    "spool",
+                    "replay_rate has no effect (expected: absent with director_protocol: tcp, as the Director sets"
+                            + " the pace)");
         }
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UdpListenerSettingsTest {
     private static final String TARGET = "target: {cluster: eu-west, service: syslog}";
+    private static final String TO_TCP = TARGET + ", director_protocol: tcp";
 
     @Test
     void exportersMayBeSilentForLongerThanOtherDevices() {
@@ -32,6 +33,62 @@ class UdpListenerSettingsTest {
             """)
     void contradictionsAreMistakes(String keys, String message) {
         assertThatThrownBy(() -> read(TARGET + ", " + keys)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            flow: auto                    | director_protocol: tcp (expected: udp with flow
+            session: request_reply        | session: request_reply (expected: none or source with director_protocol
+            source_address: proxy_v2      | source_address: proxy_v2 (expected: none or syslog_header
+            source_address: transparent   | source_address: transparent (expected: none or syslog_header
+            director_framing: as_received | director_framing: as_received (expected: lf
+            messages: {queue_size: 1MiB}  | messages.queue_size: unknown key
+            """)
+    void whatSharedConnectionsCannotDoIsAMistake(String keys, String message) {
+        assertThatThrownBy(() -> read(TO_TCP + ", " + keys)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aCopyOverTcpHasNoProxyHeader() {
+        assertThatThrownBy(() -> read("director_protocol: tcp, target: {cluster: a, service: b,"
+                        + " copy_to: {cluster: c, service: b, source_address: proxy_v2}}"))
+                .hasMessageContaining("copy_to.source_address: proxy_v2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"director_framing: octet_counted", "resend: off", "messages: {confirm_interval: 1s}"})
+    void keysOfConnectionsNeedTcpAndReplaceTheListener(String key) {
+        assertThatThrownBy(() -> read(TARGET + ", " + key))
+                .hasMessageContaining("has no effect (expected: together with director_protocol: tcp)");
+        assertThat(read(TO_TCP).reloadTo(read(TO_TCP + ", " + key))).isEqualTo(ListenerReload.NEW_LISTENER);
+    }
+
+    @Test
+    void tcpToDirectorsTakesItsLimitsFromTheListener() {
+        var listener = read(TO_TCP + ", session: none, limits: {queue_size: 1MiB}, timeouts: {queue: 3s}");
+
+        assertThat(listener.protocol().syslog())
+                .returns(SyslogSettings.DirectorFraming.LF, SyslogSettings::directorFraming)
+                .returns(true, SyslogSettings::spread)
+                .returns(true, SyslogSettings::resend)
+                .returns(1 << 20, SyslogSettings::queueBytes)
+                .returns(8 << 20, SyslogSettings::windowBytes)
+                .returns(Duration.ofSeconds(3), SyslogSettings::queueTimeout);
+        assertThat(listener.timeouts().connect()).isEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void anotherDirectorProtocolReplacesTheListener() {
+        assertThat(read(TARGET).protocol().syslog()).isNull();
+        assertThat(read(TARGET).reloadTo(read(TO_TCP))).isEqualTo(ListenerReload.NEW_LISTENER);
+    }
+
+    @Test
+    void aReplayRateOverTcpGetsAWarning() {
+        assertThat(warnings("director_protocol: tcp, spool: {dir: spool, replay_rate: 100}"))
+                .singleElement()
+                .asString()
+                .contains("replay_rate has no effect");
     }
 
     @Test
