@@ -2,7 +2,7 @@
 #
 # Durations are written as 500ms, 30s, 5m, 1h or 2d, sizes as 512B, 32KiB, 64MiB or 2GiB. Paths are relative to this file's
 # folder. Settings with a default may be left out; with "Default: none" the feature is then off. Unknown keys are errors.
-# docs/operate/configuration.md has the other forms of values, references such as ${env:NAME}, and YAML merges.
+# docs/reference/config-syntax.md has the other forms of values, references such as ${env:NAME}, and YAML merges.
 # Check a file with: usher validate gateway.yaml
 #
 # A gateway reads its file again on SIGHUP, and when the file or one that it names by ${file:...} has changed. If it finds

@@ -20,8 +20,9 @@ class ManualTest {
     }
 
     @Test
-    void theTableOfTheReadmeLeadsToEveryPage() throws IOException {
-        assertThat(new MarkdownPages(project).unreachablePages()).isEmpty();
+    void theReadmeLeadsToAnIndexOfEveryPage() throws IOException {
+        assertThat(project.resolve("README.md")).content().contains("](docs/README.md)");
+        assertThat(new MarkdownPages(project).unindexedPages()).isEmpty();
     }
 
     @Test
@@ -61,13 +62,15 @@ class ManualTest {
     }
 
     @Test
-    void aPageThatOnlyTheTextOfTheReadmeLinksToIsUnreachable(@TempDir Path folder) throws IOException {
+    void aPageThatNoIndexListsIsFound(@TempDir Path folder) throws IOException {
         var docs = Files.createDirectory(folder.resolve("docs"));
-        Files.writeString(folder.resolve("README.md"), "[a](docs/aside.md)\n\n| [b](docs/listed.md) |\n");
-        Files.writeString(docs.resolve("listed.md"), "[c](linked.md) [back](../README.md)");
-        Files.writeString(docs.resolve("linked.md"), "");
+        var decisions = Files.createDirectory(docs.resolve("decisions"));
+        Files.writeString(docs.resolve("README.md"), "[a](listed.md) [b](decisions/README.md)");
+        Files.writeString(docs.resolve("listed.md"), "[c](aside.md)");
+        Files.writeString(decisions.resolve("README.md"), "[d](first.md)");
+        Files.writeString(decisions.resolve("first.md"), "");
         Files.writeString(docs.resolve("aside.md"), "");
 
-        assertThat(new MarkdownPages(folder).unreachablePages()).containsExactly("docs/aside.md");
+        assertThat(new MarkdownPages(folder).unindexedPages()).containsExactly("docs/aside.md");
     }
 }

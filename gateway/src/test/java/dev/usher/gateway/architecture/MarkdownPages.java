@@ -6,17 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The Markdown files of a project, and the relative links between them. *Immutable.*
 final class MarkdownPages {
@@ -64,22 +61,20 @@ final class MarkdownPages {
         return broken;
     }
 
-    /// The pages below `docs` to which no chain of links leads from a table of the README.
-    List<String> unreachablePages() {
-        var readme = root.resolve("README.md");
-        var tables = text(readme).lines().filter(line -> line.startsWith("|")).collect(Collectors.joining("\n"));
-        var reached = new HashSet<>(Set.of(readme));
-        var open = new ArrayDeque<>(links(readme, tables));
-        while (!open.isEmpty()) {
-            var page = open.remove().target();
-            if (reached.add(page)) {
-                open.addAll(links(page, text(page)));
-            }
-        }
+    /// The pages below `docs` that neither `docs/README.md` nor the `README.md` of their own folder links to.
+    List<String> unindexedPages() {
+        var docs = root.resolve("docs");
+        var index = docs.resolve("README.md");
         return pages.keySet().stream()
-                .filter(page -> page.startsWith(root.resolve("docs")) && !reached.contains(page))
+                .filter(page -> page.startsWith(docs) && !page.equals(index))
+                .filter(page -> !linksTo(index, page) && !linksTo(page.resolveSibling("README.md"), page))
                 .map(page -> root.relativize(page).toString())
                 .toList();
+    }
+
+    private boolean linksTo(Path from, Path to) {
+        return !from.equals(to)
+                && links(from, text(from)).stream().map(Link::target).anyMatch(to::equals);
     }
 
     private String text(Path page) {
