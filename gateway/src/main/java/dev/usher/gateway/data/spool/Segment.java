@@ -2,10 +2,7 @@ package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +35,7 @@ final class Segment {
     /// How many of its messages newer ones can no longer overtake.
     int deliveredMessages;
 
+    private final SpoolStorage storage;
     private final Reader reader;
     private Position synced = new Position(0, 0);
     private Position confirmed = START;
@@ -66,7 +64,8 @@ final class Segment {
         }
     }
 
-    Segment(SegmentName name, long marker, boolean adopted, Reader reader) {
+    Segment(SegmentName name, long marker, boolean adopted, SpoolStorage storage, Reader reader) {
+        this.storage = storage;
         this.reader = reader;
         this.name = name;
         this.marker = marker;
@@ -76,15 +75,15 @@ final class Segment {
     /// Reads only the ends of the file, unless its tail is cut. A file that is missing was cut to nothing.
     ///
     /// @throws IOException also if it has a newer format
-    static Segment open(SegmentName name, Reader reader) throws IOException {
+    static Segment open(SegmentName name, SpoolStorage storage, Reader reader) throws IOException {
         var file = name.file();
         var header = SegmentFormat.readFileHeader(reader.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
         if (header != null && header.version() != SegmentFormat.VERSION) {
             throw new NewerFormatException(file, header.version());
         }
         // Before the size, as a gateway may be appending.
-        var cursor = readCursor(name);
-        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true, reader);
+        var cursor = readCursor(name, storage);
+        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true, storage, reader);
         segment.readAttributes();
         segment.oldestMillis = segment.newestMillis;
         segment.countMessages();
@@ -94,22 +93,19 @@ final class Segment {
     }
 
     private void readAttributes() throws IOException {
-        try {
-            var attributes = Files.readAttributes(name.file(), BasicFileAttributes.class);
-            bytes = (int) Math.min(attributes.size(), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
-            newestMillis = attributes.lastModifiedTime().toMillis();
-        } catch (IOException failure) {
-            if (!(failure instanceof NoSuchFileException || SpoolFiles.isDamage(failure))) {
-                throw failure;
-            }
-            newestMillis = name.cursorFile().toFile().lastModified();
+        var attributes = storage.attributes(name.file());
+        if (attributes == null) {
+            newestMillis = storage.modifiedMillis(name.cursorFile());
+        } else {
+            bytes = (int) Math.min(attributes.bytes(), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
+            newestMillis = attributes.modifiedMillis();
         }
     }
 
     /// Empty if it cannot be read, which must not hold the segment back.
-    private static ByteBuffer readCursor(SegmentName name) {
+    private static ByteBuffer readCursor(SegmentName name, SpoolStorage storage) {
         try {
-            return SpoolFiles.read(name.cursorFile(), 0, CURSOR_BYTES);
+            return storage.read(name.cursorFile(), 0, CURSOR_BYTES);
         } catch (IOException _) {
             return ByteBuffer.allocate(0);
         }
@@ -154,7 +150,7 @@ final class Segment {
                 .putInt(messages);
         cursor.putInt(SegmentFormat.checksum(cursor, 0, cursor.position()));
         try {
-            SpoolFiles.write(name.cursorFile(), 0, cursor.flip());
+            storage.write(name.cursorFile(), 0, cursor.flip());
         } catch (IOException _) {
             // The cursor only spares duplicates, and a full disk must not stop the replay that frees it.
         }
@@ -194,13 +190,13 @@ final class Segment {
         synced = end;
         if (unsyncedTail != null) {
             unsyncedTail = null;
-            name.unsyncedFile().toFile().delete();
+            storage.tryDelete(name.unsyncedFile());
         }
     }
 
     void onSyncFailed() {
         if (unsyncedTail == null && !isConfirmed()) {
-            unsyncedTail = UnsyncedTail.create(name, synced.offset);
+            unsyncedTail = UnsyncedTail.create(storage, name, synced.offset);
         }
     }
 
@@ -267,9 +263,9 @@ final class Segment {
 
     void delete() throws IOException {
         if (unwritten == null) {
-            Files.deleteIfExists(name.unsyncedFile());
-            Files.deleteIfExists(name.file());
-            Files.deleteIfExists(name.cursorFile());
+            storage.delete(name.unsyncedFile());
+            storage.delete(name.file());
+            storage.delete(name.cursorFile());
         }
     }
 

@@ -48,7 +48,7 @@ final class SegmentList {
             return;
         }
         segments.put(name.file(), segment);
-        segment.unsyncedTail = UnsyncedTail.find(name);
+        segment.unsyncedTail = UnsyncedTail.find(disk.storage, name);
         if (segment.unsyncedTail != null && disk.writeFault == null) {
             disk.onWriteFailed(name.file(), new IOException("an earlier process could not sync " + name.file()));
         }
@@ -59,7 +59,7 @@ final class SegmentList {
 
     private Segment open(SegmentName name) throws IOException {
         try {
-            var segment = Segment.open(name, disk.reader);
+            var segment = Segment.open(name, disk.storage, disk.reader);
             failingSince.remove(name);
             return segment;
         } catch (IOException failure) {

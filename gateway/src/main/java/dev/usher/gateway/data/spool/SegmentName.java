@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.spool;
 
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -8,21 +10,27 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param generation stands for the process that wrote it; a later process has a higher one
 /// @param marker repeats that of the file's header, in case that is damaged
-record SegmentName(Path file, long generation, long number, long marker) {
+record SegmentName(String queue, Path file, Path cursorFile, long generation, long number, long marker) {
     private static final Pattern SYNTAX =
             Pattern.compile("([0-9a-f]{8})-([0-9a-f]{12})-([0-9a-f]{16})\\.(segment|cursor)");
 
     static SegmentName in(Path queue, long generation, long number, long marker) {
-        var file = queue.resolve("%08x-%012x-%016x.segment".formatted(generation, number, marker));
-        return new SegmentName(file, generation, number, marker);
+        var hex = HexFormat.of();
+        var stem = hex.toHexDigits(generation, 8) + "-" + hex.toHexDigits(number, 12) + "-" + hex.toHexDigits(marker);
+        var file = queue.resolve(stem + ".segment");
+        var cursorFile = queue.resolve(stem + ".cursor");
+        return new SegmentName(queue.getFileName().toString(), file, cursorFile, generation, number, marker);
     }
 
     /// Takes a segment or its cursor; null for any other file.
     static @Nullable SegmentName parse(Path file) {
         var name = SYNTAX.matcher(file.getFileName().toString());
         return name.matches()
-                ? new SegmentName(
-                        withEnding(file, "segment"), hex(name.group(1)), hex(name.group(2)), hex(name.group(3)))
+                ? in(
+                        Objects.requireNonNull(file.getParent()),
+                        hex(name.group(1)),
+                        hex(name.group(2)),
+                        hex(name.group(3)))
                 : null;
     }
 
@@ -30,20 +38,8 @@ record SegmentName(Path file, long generation, long number, long marker) {
         return Long.parseUnsignedLong(digits, 16);
     }
 
-    Path cursorFile() {
-        return withEnding(file, "cursor");
-    }
-
     Path unsyncedFile() {
-        return withEnding(file, "unsynced");
-    }
-
-    private static Path withEnding(Path file, String ending) {
-        var name = file.getFileName().toString();
-        return file.resolveSibling(name.substring(0, name.indexOf('.') + 1) + ending);
-    }
-
-    String queue() {
-        return file.getName(file.getNameCount() - 2).toString();
+        var path = file.toString();
+        return Path.of(path.substring(0, path.lastIndexOf('.')) + ".unsynced");
     }
 }

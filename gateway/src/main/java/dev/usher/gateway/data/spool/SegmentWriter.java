@@ -2,10 +2,7 @@ package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -77,7 +74,7 @@ final class SegmentWriter {
         if (group.isEmpty()) {
             return;
         }
-        if (current != null && current.name.file().toFile().length() != current.bytes) {
+        if (current != null && disk.storage.length(current.name.file()) != current.bytes) {
             // Somebody has deleted or cut the file.
             endSegment();
         }
@@ -122,11 +119,11 @@ final class SegmentWriter {
 
     private Segment newSegment() {
         var name = disk.locks.nextName(queue);
-        return new Segment(name, name.marker(), false, disk.reader);
+        return new Segment(name, name.marker(), false, disk.storage, disk.reader);
     }
 
     private ByteBuffer encode(Segment segment) {
-        var out = disk.emptyBuffer();
+        var out = disk.emptyBuffer(SegmentFormat.FILE_HEADER_BYTES + groupBytes);
         if (segment.bytes == 0) {
             SegmentFormat.writeFileHeader(out, segment.marker);
         }
@@ -153,11 +150,11 @@ final class SegmentWriter {
         }
     }
 
-    private static void removeFrom(Path file, int offset) {
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(offset);
+    private void removeFrom(Path file, int offset) {
+        try {
+            disk.storage.truncate(file, offset);
             if (offset == 0) {
-                Files.delete(file);
+                disk.storage.delete(file);
             }
         } catch (IOException _) {
             // This process never reads the rest, and the next one takes it for a cut tail.

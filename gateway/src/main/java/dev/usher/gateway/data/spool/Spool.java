@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.spool;
 
-import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.spool.SpoolOwner.ForeignSpoolException;
 import dev.usher.gateway.data.state.MessageLedger;
@@ -48,17 +47,28 @@ public final class Spool {
     /// @param random must be unpredictable
     /// @param onLost gets the number of appended messages that are lost, on any thread
     public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random, LongConsumer onLost) {
-        this(folder, new SpoolLocks(folder.path(), gateway, random), SpoolStorage.FILES, sizeBytes, onLost);
-        Timers.on(disk.thread).every(PERIOD, () -> disk.runNow(() -> checkAnd(sync::start)));
+        this(folder, environment(SpoolStorage.FILES, folder, gateway, random), sizeBytes, onLost);
+        startChecks();
     }
 
-    /// Checks and syncs only in [#refresh].
-    Spool(SpoolFolder folder, SpoolLocks locks, SpoolStorage storage, long sizeBytes, LongConsumer onLost) {
+    /// Checks and syncs only in [#refresh], until [#startChecks].
+    Spool(SpoolFolder folder, SpoolEnvironment environment, long sizeBytes, LongConsumer onLost) {
         this.folder = folder;
-        this.disk = new SpoolDisk(folder.path(), locks, storage, onLost, this::publish);
+        this.disk = new SpoolDisk(folder.path(), environment, onLost, this::publish);
         this.sync = new SpoolSync(disk, queues.values());
         resize(sizeBytes);
         disk.run(() -> checkAnd(() -> {})).join();
+    }
+
+    /// With real locks and threads.
+    static SpoolEnvironment environment(
+            SpoolStorage storage, SpoolFolder folder, SpoolOwner gateway, RandomGenerator random) {
+        var lockFile = new PosixLockFile(folder.path(), gateway);
+        return new SpoolEnvironment(storage, lockFile, new PlatformSpoolThreads(), random, LOG);
+    }
+
+    void startChecks() {
+        disk.thread.every(PERIOD, () -> disk.runNow(() -> checkAnd(sync::start)));
     }
 
     /// Null unless it belongs to another gateway; then it neither writes nor replays.
@@ -124,7 +134,7 @@ public final class Spool {
             waits = polls > 0 && !disk.locks.tryOwnSockets();
         } finally {
             if (waits) {
-                Timers.on(disk.thread).after(SOCKETS_POLL, () -> disk.runNow(() -> pollSockets(read, polls - 1)));
+                disk.thread.after(SOCKETS_POLL, () -> disk.runNow(() -> pollSockets(read, polls - 1)));
             } else {
                 read.run();
             }
@@ -171,7 +181,7 @@ public final class Spool {
     }
 
     private void warn(String text) {
-        LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder.path(), text);
+        disk.log.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder.path(), text);
     }
 
     /// Does now what is otherwise done once a second, and waits for it.
@@ -200,13 +210,13 @@ public final class Spool {
     }
 
     private void adoptSegments() throws IOException {
-        var names = SpoolFiles.segments(folder.path());
+        var names = disk.storage.segments(folder.path());
         boolean gained = false;
         for (var name : names) {
             gained |= !disk.locks.owns(name) && disk.locks.tryOwn(name);
         }
         // Their process may have written more just before it ended.
-        adopt(gained ? SpoolFiles.segments(folder.path()) : names);
+        adopt(gained ? disk.storage.segments(folder.path()) : names);
     }
 
     private void adopt(List<SegmentName> names) {
@@ -224,7 +234,7 @@ public final class Spool {
             } catch (IOException unreadable) {
                 failure = unreadable;
             }
-            bytes += name.file().toFile().length();
+            bytes += disk.storage.length(name.file());
         }
         disk.otherFault = failure == null ? null : disk.report(failure);
         disk.usedBytes.addAndGet(bytes - foreignBytes);

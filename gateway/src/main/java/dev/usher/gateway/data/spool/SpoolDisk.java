@@ -2,15 +2,11 @@ package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -19,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// What the queues of one spool share: the thread, the limits and the counts. *Confined to that thread,* except the
 /// volatile and atomic fields and [#run].
 final class SpoolDisk {
-    private static final System.Logger LOG = System.getLogger(SpoolDisk.class.getName());
-
     /// What may wait for the thread. More stays in the queues of connections and sessions.
     static final int PENDING_BYTES_MAX = 8 << 20;
 
@@ -33,7 +27,8 @@ final class SpoolDisk {
     final SpoolLocks locks;
     final SpoolStorage storage;
     final DamageSkippingReader reader;
-    final ScheduledExecutorService thread;
+    final SpoolThreads thread;
+    final System.Logger log;
     final AtomicLong pendingBytes = new AtomicLong();
     final AtomicLong usedBytes = new AtomicLong();
 
@@ -79,23 +74,21 @@ final class SpoolDisk {
         void run() throws IOException;
     }
 
-    SpoolDisk(Path folder, SpoolLocks locks, SpoolStorage storage, LongConsumer onLost, Runnable afterTask) {
+    SpoolDisk(Path folder, SpoolEnvironment environment, LongConsumer onLost, Runnable afterTask) {
         this.folder = folder;
         this.faultyFolder = folder;
-        this.locks = locks;
-        this.storage = storage;
+        this.locks = new SpoolLocks(folder, environment);
+        this.storage = environment.storage();
         this.reader = new DamageSkippingReader(this);
         this.onLost = onLost;
         this.afterTask = afterTask;
-        var executor = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().daemon().name("spool").factory(), new ThreadPoolExecutor.DiscardPolicy());
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        this.thread = executor;
+        this.thread = environment.threads();
+        this.log = environment.log();
     }
 
     /// Runs `task` on the thread; the result completes even if it fails.
     CompletableFuture<Void> run(Task task) {
-        return CompletableFuture.runAsync(() -> runNow(task), thread);
+        return thread.submit(() -> runNow(task));
     }
 
     void execute(Task task) {
@@ -111,7 +104,7 @@ final class SpoolDisk {
         } catch (IOException failure) {
             otherFault = report(failure);
         } catch (RuntimeException | OutOfMemoryError bug) {
-            LOG.log(System.Logger.Level.ERROR, "spool " + folder + ": internal error", bug);
+            log.log(System.Logger.Level.ERROR, "spool " + folder + ": internal error", bug);
         }
         warnIfFull();
         afterTask.run();
@@ -122,7 +115,7 @@ final class SpoolDisk {
         long used = usedBytes.get();
         if (!loggedFull && used > 0 && used >= sizeBytes) {
             loggedFull = true;
-            LOG.log(System.Logger.Level.WARNING, "spool {0}: full, so TCP waits and datagrams are dropped", folder);
+            log.log(System.Logger.Level.WARNING, "spool {0}: full, so TCP waits and datagrams are dropped", folder);
         } else if (used < sizeBytes / 2) {
             loggedFull = false;
         }
@@ -140,24 +133,24 @@ final class SpoolDisk {
         return Math.min(sizeBytes / 16, Math.clamp(sizeBytes / 1024, 32 << 20, 256 << 20));
     }
 
-    /// Has room for the largest record, and is valid until the next call.
-    ByteBuffer emptyBuffer() {
-        if (buffer == null) {
-            buffer = ByteBuffer.allocate(SegmentFormat.RECORD_BYTES_MAX);
+    /// Has room for `bytes`, and is valid until the next call.
+    ByteBuffer emptyBuffer(int bytes) {
+        if (buffer == null || buffer.capacity() < bytes) {
+            buffer = ByteBuffer.allocate(Math.min(2 * bytes, SegmentFormat.RECORD_BYTES_MAX));
         }
         return buffer.clear();
     }
 
     /// Only [SpoolSync] ends the fault.
     void onWriteFailed(Path path, IOException failure) {
-        faultyFolder = Files.isDirectory(path) ? path : Objects.requireNonNull(path.getParent());
+        faultyFolder = storage.isFolder(path) ? path : Objects.requireNonNull(path.getParent());
         writeFault = report(failure);
     }
 
     void onRepaired() {
         writeFault = null;
         loggedFaults.clear();
-        LOG.log(System.Logger.Level.INFO, "spool {0}: the disk takes writes again", folder);
+        log.log(System.Logger.Level.INFO, "spool {0}: the disk takes writes again", folder);
     }
 
     /// Null if there is none.
@@ -176,7 +169,7 @@ final class SpoolDisk {
             loggedFaults.clear();
         }
         if (loggedFaults.add(fault)) {
-            LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder, fault);
+            log.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder, fault);
         }
         return fault;
     }
@@ -184,7 +177,7 @@ final class SpoolDisk {
     void reportLoss(long messages, String reason) {
         if (messages > 0) {
             onLost.accept(messages);
-            LOG.log(
+            log.log(
                     System.Logger.Level.WARNING,
                     "spool {0}: {1} messages are lost: {2}",
                     folder,

@@ -70,7 +70,7 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
         for (var name : SpoolFiles.segments(path)) {
             bytes += name.file().toFile().length();
             try {
-                var segment = Segment.open(name, SpoolFiles::read);
+                var segment = Segment.open(name, SpoolStorage.FILES, SpoolFiles::read);
                 // A gateway may have replayed it meanwhile.
                 if (Files.exists(name.file())) {
                     messages += segment.unconfirmedMessages();
@@ -106,7 +106,7 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
     public long forEachBatch(BiConsumer<String, SpoolBatch> visitor) throws IOException {
         long damaged = 0;
         for (var name : SpoolFiles.segments(path)) {
-            var segment = Segment.open(name, DamageSkippingReader::readAtOnce);
+            var segment = Segment.open(name, SpoolStorage.FILES, DamageSkippingReader::readAtOnce);
             while (segment.hasUnread()) {
                 var part = segment.peek();
                 segment.advancePast(part);

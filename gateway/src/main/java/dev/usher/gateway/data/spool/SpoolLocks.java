@@ -1,10 +1,7 @@
 package dev.usher.gateway.data.spool;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,20 +24,20 @@ final class SpoolLocks {
     private static final Duration CLAIM_PAUSE = Duration.ofMillis(2);
 
     private final Path folder;
-    private final SpoolOwner gateway;
+    private final SpoolStorage storage;
     private final RandomGenerator random;
-    private final Map<Long, FileLock> held = new HashMap<>();
-    private @Nullable FileChannel file;
+    private final Map<Long, Closeable> held = new HashMap<>();
+    private final SpoolLockFile file;
 
     /// Of new segments; 0 until one is locked.
     private long generation;
     private long number;
-    private boolean recordedOwner;
 
-    SpoolLocks(Path folder, SpoolOwner gateway, RandomGenerator random) {
-        this.gateway = gateway;
+    SpoolLocks(Path folder, SpoolEnvironment environment) {
         this.folder = folder;
-        this.random = random;
+        this.storage = environment.storage();
+        this.random = environment.random();
+        this.file = environment.lockFile();
     }
 
     /// Makes the spool this gateway's, and takes a generation, unless it has one.
@@ -49,13 +46,13 @@ final class SpoolLocks {
     void open() throws IOException {
         if (generation > 0) {
             lockAgainIfDeleted();
-            recordedOwner = recordedOwner && SpoolOwner.isRecorded(folder) || gateway.tryRecord(folder);
+            file.recordOwner();
             return;
         }
         try (var _ = lockClaim()) {
-            gateway.checkMayUse(folder, !isFreeFrom(SOCKETS + 1));
+            file.checkOwner(!isFreeFrom(SOCKETS + 1));
             takeGeneration();
-            recordedOwner = gateway.tryRecord(folder);
+            file.recordOwner();
         }
     }
 
@@ -64,18 +61,18 @@ final class SpoolLocks {
     }
 
     /// Null if another process holds it for seconds, as a stopped one would for ever.
-    private @Nullable FileLock lockClaim() throws IOException {
-        var lock = tryLock(CLAIM, 1);
+    private @Nullable Closeable lockClaim() throws IOException {
+        var lock = file.tryLock(CLAIM, 1);
         for (int i = 0; lock == null && i < CLAIM_ATTEMPTS_MAX; i++) {
             LockSupport.parkNanos(CLAIM_PAUSE.toNanos());
-            lock = tryLock(CLAIM, 1);
+            lock = file.tryLock(CLAIM, 1);
         }
         return lock;
     }
 
     /// It is above those of all segments and all running processes.
     private void takeGeneration() throws IOException {
-        long next = SpoolFiles.segments(folder).stream()
+        long next = storage.segments(folder).stream()
                         .mapToLong(SegmentName::generation)
                         .max()
                         .orElse(0)
@@ -91,11 +88,7 @@ final class SpoolLocks {
 
     /// Locks on a deleted file stop nobody, so a successor would adopt segments that still grow.
     private void lockAgainIfDeleted() throws IOException {
-        var path = folder.resolve("lock");
-        if (Files.isDirectory(folder) && Files.notExists(path)) {
-            var created = SpoolFiles.openForWriting(path);
-            close();
-            file = created;
+        if (file.createAgainIfDeleted()) {
             var positions = List.copyOf(held.keySet());
             held.clear();
             for (long position : positions) {
@@ -105,7 +98,7 @@ final class SpoolLocks {
     }
 
     private boolean isFreeFrom(long position) throws IOException {
-        try (var lock = tryLock(position, Integer.MAX_VALUE)) {
+        try (var lock = file.tryLock(position, Integer.MAX_VALUE)) {
             return lock != null;
         }
     }
@@ -139,32 +132,19 @@ final class SpoolLocks {
     void releaseSockets() throws IOException {
         var lock = held.remove(SOCKETS);
         if (lock != null) {
-            lock.release();
+            lock.close();
         }
     }
 
     void close() throws IOException {
-        if (file != null) {
-            file.close();
-        }
+        file.close();
     }
 
     private boolean tryHold(long position) throws IOException {
-        var lock = held.containsKey(position) ? held.get(position) : tryLock(position, 1);
+        var lock = held.containsKey(position) ? held.get(position) : file.tryLock(position, 1);
         if (lock != null) {
             held.put(position, lock);
         }
         return lock != null;
-    }
-
-    private @Nullable FileLock tryLock(long position, long length) throws IOException {
-        if (file == null) {
-            file = SpoolFiles.openForWriting(folder.resolve("lock"));
-        }
-        try {
-            return file.tryLock(position, length, false);
-        } catch (OverlappingFileLockException _) {
-            return null;
-        }
     }
 }

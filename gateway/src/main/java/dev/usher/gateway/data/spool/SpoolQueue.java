@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.spool;
 
-import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ public final class SpoolQueue {
     private final AtomicLongArray lastOfSource = new AtomicLongArray(SOURCE_BUCKETS);
 
     private final AtomicLong appended = new AtomicLong();
+    private final AtomicLong rewindsRequested = new AtomicLong();
 
     /// The connections of each source that found no room, in that order. Guarded by `this`, like the next two fields.
     private final Map<IpAddress, SequencedSet<Object>> turns = new HashMap<>();
@@ -52,14 +52,16 @@ public final class SpoolQueue {
     /// How many of the appended messages were given to segments.
     private long stored;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, 0);
+    private long rewindsDone;
+
+    private volatile Backlog backlog = new Backlog(0, 0, false, 0, 0);
 
     private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release) {}
 
     /// @param delivered how many of the appended messages can no longer be overtaken
     /// @param adopted undelivered messages of earlier processes, whose sources are not known
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
-    private record Backlog(long delivered, long adopted, boolean blocked, long spanMillis) {}
+    private record Backlog(long delivered, long adopted, boolean blocked, long spanMillis, long rewinds) {}
 
     SpoolQueue(SpoolDisk disk, String name) {
         this.disk = disk;
@@ -75,6 +77,12 @@ public final class SpoolQueue {
     /// Whether it lacks room for longer than the next write takes.
     public boolean isFull() {
         return !isWritable() || disk.usedBytes.get() + disk.pendingBytes.get() >= disk.sizeBytes;
+    }
+
+    /// Whether what is stored and what waits to be written take at least three quarters of the size.
+    public boolean isNearlyFull() {
+        long size = disk.sizeBytes;
+        return disk.usedBytes.get() + disk.pendingBytes.get() >= size - size / 4;
     }
 
     /// Of all queues of the spool together.
@@ -96,7 +104,7 @@ public final class SpoolQueue {
         if (pendingBytes < WRITE_BYTES && pendingBytes + bytes >= WRITE_BYTES) {
             disk.execute(this::write);
         } else if (pending.isEmpty()) {
-            Timers.on(disk.thread).after(WRITE_DELAY, () -> disk.runNow(this::write));
+            disk.thread.after(WRITE_DELAY, () -> disk.runNow(this::write));
         }
         pending.add(new Pending(batch, templates, release));
         pendingBytes += bytes;
@@ -129,13 +137,18 @@ public final class SpoolQueue {
     public long messagesAhead(@Nullable IpAddress source) {
         var now = backlog;
         long last = source == null ? appended.get() : lastOfSource.get(bucket(source));
-        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(0, last - now.delivered);
+        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - now.delivered);
     }
 
     /// Those that this process has to deliver.
     public long undeliveredMessages() {
         var now = backlog;
-        return now.adopted + appended.get() - now.delivered;
+        return now.adopted + Math.max(rewinding(now), appended.get() - now.delivered);
+    }
+
+    /// One message stands for those that a rewind brings back, until the spool's thread has counted them.
+    private int rewinding(Backlog now) {
+        return rewindsRequested.get() > now.rewinds ? 1 : 0;
     }
 
     public long appendedMessages() {
@@ -180,7 +193,11 @@ public final class SpoolQueue {
 
     /// Has all that is not confirmed read again. Earlier receipts are void.
     public void rewind() {
-        disk.execute(() -> segments.all().forEach(Segment::rewind));
+        rewindsRequested.incrementAndGet();
+        disk.execute(() -> {
+            rewindsDone++;
+            segments.all().forEach(Segment::rewind);
+        });
     }
 
     void write() {
@@ -214,7 +231,8 @@ public final class SpoolQueue {
             oldest = segment.unconfirmedMessages() == 0 ? oldest : Math.min(oldest, segment.oldestMillis);
             newest = Math.max(newest, segment.newestMillis);
         }
-        backlog = new Backlog(stored - own, adopted, segments.firstAwaited != null, Math.max(0, newest - oldest));
+        backlog = new Backlog(
+                stored - own, adopted, segments.firstAwaited != null, Math.max(0, newest - oldest), rewindsDone);
         return oldest;
     }
 }

@@ -1,15 +1,13 @@
 package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to the spool's thread.* A round runs on a thread of its own, as a busy disk takes seconds, in which
 /// writing must go on.
 final class SpoolSync {
-    private static final int PROBE_BYTES = 256 << 10;
-
     /// For the copies of all unsynced tails.
     private static final long COPY_BYTES_MAX =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
@@ -28,6 +24,7 @@ final class SpoolSync {
     private final SpoolDisk disk;
     private final Collection<SpoolQueue> queues;
     private @Nullable Round running;
+    private Runnable awaitRunning = () -> {};
 
     /// @param ends how far each segment was written when the round began
     /// @param repairs whether the round ends the write fault if it succeeds
@@ -46,7 +43,7 @@ final class SpoolSync {
             return;
         }
         boolean repairs = disk.writeFault != null && writeAgain();
-        var ends = new HashMap<Segment, Segment.Position>();
+        var ends = new LinkedHashMap<Segment, Segment.Position>();
         var paths = new ArrayList<Path>();
         for (var segment : segments()) {
             if (segment.unwritten == null && !segment.isSynced() && (repairs || segment.unsyncedTail == null)) {
@@ -60,7 +57,7 @@ final class SpoolSync {
         disk.probeWanted = false;
         if (probe != null || !paths.isEmpty()) {
             var round = new Round(ends, repairs, new CompletableFuture<>());
-            Thread.ofPlatform().daemon().name("spool-sync").start(() -> run(round, paths, probe));
+            awaitRunning = disk.thread.startSync(() -> run(round, paths, probe));
             running = round;
         }
     }
@@ -84,7 +81,9 @@ final class SpoolSync {
     }
 
     private List<Segment> segments() {
-        return queues.stream().flatMap(queue -> queue.segments.all().stream()).toList();
+        var all = new ArrayList<Segment>();
+        queues.forEach(queue -> all.addAll(queue.segments.all()));
+        return all;
     }
 
     private boolean writeAgain() {
@@ -114,16 +113,20 @@ final class SpoolSync {
 
     private void run(Round round, List<Path> paths, @Nullable Path probe) {
         var failures = new HashMap<Path, IOException>();
-        // Stands for all paths if a bug ends the round, which then must not pass for a success.
-        paths.forEach(path -> failures.put(path, new IOException(path + " was not synced")));
+        int attempted = 0;
         try {
             for (var path : paths) {
                 attempt(path, () -> disk.storage.sync(path), failures);
+                attempted++;
             }
             if (probe != null && failures.isEmpty()) {
                 attempt(probe, () -> probe(probe), failures);
             }
         } finally {
+            // If a bug ends the round, it must not pass for a success.
+            for (var path : paths.subList(attempted, paths.size())) {
+                failures.put(path, new IOException(path + " was not synced"));
+            }
             round.failures.complete(failures);
             disk.execute(() -> finish(round));
         }
@@ -132,22 +135,18 @@ final class SpoolSync {
     private static void attempt(Path path, SpoolDisk.Task task, Map<Path, IOException> failures) {
         try {
             task.run();
-            failures.remove(path);
         } catch (IOException failure) {
             failures.put(path, failure);
         }
     }
 
-    /// A sync of nothing proves nothing, and the replay may have taken all that could be written again. Zeros would
-    /// need no space on a thin volume.
+    /// A sync of nothing proves nothing, and the replay may have taken all that could be written again.
     private void probe(Path file) throws IOException {
-        var bytes = new byte[PROBE_BYTES];
-        new Random(System.identityHashCode(bytes)).nextBytes(bytes);
         try {
-            disk.storage.write(file, 0, ByteBuffer.wrap(bytes));
+            disk.storage.write(file, 0, disk.storage.probeContent());
             disk.storage.sync(file);
         } finally {
-            file.toFile().delete();
+            disk.storage.tryDelete(file);
         }
     }
 
@@ -155,6 +154,7 @@ final class SpoolSync {
         if (round == null || !round.equals(running)) {
             return;
         }
+        awaitRunning.run();
         var failures = new HashMap<>(round.failures.join());
         running = null;
         failures.forEach(disk::onWriteFailed);
@@ -165,7 +165,7 @@ final class SpoolSync {
                 segment.onSyncFailed();
             }
         });
-        failures.keySet().stream().filter(Files::isDirectory).forEach(disk.unsyncedFolders::add);
+        failures.keySet().stream().filter(disk.storage::isFolder).forEach(disk.unsyncedFolders::add);
         if (!round.failures.join().isEmpty()) {
             queues.forEach(queue -> queue.segments.writer.endSegment());
             keepTails();

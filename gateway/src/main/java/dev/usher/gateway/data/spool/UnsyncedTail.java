@@ -2,7 +2,6 @@ package dev.usher.gateway.data.spool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
 /// The end of a segment whose sync has failed. Linux does not write those pages again, lets the next sync succeed, and
@@ -26,9 +25,9 @@ final class UnsyncedTail {
         this.offset = syncedBytes - syncedBytes % SpoolStorage.PAGE_BYTES;
     }
 
-    static UnsyncedTail create(SegmentName name, int syncedBytes) {
+    static UnsyncedTail create(SpoolStorage storage, SegmentName name, int syncedBytes) {
         try {
-            SpoolFiles.write(
+            storage.write(
                     name.unsyncedFile(), 0, ByteBuffer.allocate(Integer.BYTES).putInt(0, syncedBytes));
         } catch (IOException _) {
             // The next process then counts what it cannot read.
@@ -37,12 +36,12 @@ final class UnsyncedTail {
     }
 
     /// Null unless an earlier process has left one.
-    static @Nullable UnsyncedTail find(SegmentName name) {
-        if (!Files.exists(name.unsyncedFile())) {
+    static @Nullable UnsyncedTail find(SpoolStorage storage, SegmentName name) {
+        if (!storage.exists(name.unsyncedFile())) {
             return null;
         }
         try {
-            var note = SpoolFiles.read(name.unsyncedFile(), 0, Integer.BYTES);
+            var note = storage.read(name.unsyncedFile(), 0, Integer.BYTES);
             return new UnsyncedTail(name, note.limit() == Integer.BYTES ? Math.max(0, note.getInt()) : 0);
         } catch (IOException _) {
             return new UnsyncedTail(name, 0);

@@ -44,7 +44,7 @@ class SpoolFaultIT {
     void open() {
         var folder = new SpoolFolder(dataDir.resolve("spool/syslog.tcp"), new ListenerName("syslog"), "tcp");
         var owner = new SpoolOwner("it", dataDir, dataDir.resolve("gateway.yaml"));
-        spool = new Spool(folder, new SpoolLocks(folder.path(), owner, random), storage, 1 << 30, lost::addAndGet);
+        spool = new Spool(folder, Spool.environment(storage, folder, owner, random), 1 << 30, lost::addAndGet);
         ledger = new MessageLedger();
         spool.reportTo(ledger);
     }
