@@ -431,6 +431,29 @@ listeners:
       # How long datagrams wait while no Director takes them. 100ms..1d. Default: 10s.
       queue: 10s
 
+    # A listener that takes syslog by UDP, and sends it on by TCP.
+  - name: syslog-udp
+    # Required for this kind.
+    protocol: udp
+    # Required.
+    address: 0.0.0.0:5514
+    # A TCP service. Required.
+    target: {cluster: collectors, service: syslog}
+    # The default is udp. With tcp, which the keys below need, each datagram is one message on a shared connection.
+    director_protocol: tcp
+    # lf or octet_counted. Default: lf.
+    director_framing: lf
+    # Whether messages that a failed Director may not have read are sent again: on or off. Default: on.
+    resend: on
+    # When a Director has to confirm the messages of a connection.
+    messages:
+      # After this many bytes. 1KiB..1GiB. Default: 8MiB.
+      resend_window: 8MiB
+      # And after this time. 100ms..1d. Default: 30s.
+      confirm_interval: 30s
+      # If it neither reads nor confirms for this long, the messages go to another one. 100ms..1d. Default: 60s.
+      confirm_timeout: 60s
+
 # Groups of Directors that get the traffic.
 clusters:
     # Unique. Required.

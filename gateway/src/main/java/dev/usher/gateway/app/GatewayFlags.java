@@ -60,6 +60,11 @@ final class GatewayFlags {
         FLOW
     }
 
+    enum DirectorProtocol {
+        UDP,
+        TCP
+    }
+
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
@@ -81,6 +86,12 @@ final class GatewayFlags {
             description = "http (default) or grpc, which are the same; tcp; syslog by TCP; udp; or flow for NetFlow,"
                     + " IPFIX and sFlow.")
     private Protocol protocol = Protocol.HTTP;
+
+    @Option(
+            names = "--director-protocol",
+            paramLabel = "PROTOCOL",
+            description = "With --protocol udp: udp (default), or tcp to send each datagram on as a syslog line.")
+    private @Nullable DirectorProtocol directorProtocol;
 
     @Option(
             names = "--allow",
@@ -171,7 +182,11 @@ final class GatewayFlags {
 
     /// Whether the health checks connect to a port at which the Directors may take only datagrams.
     boolean checksUdpPortByTcp() {
-        return isUdp() && healthPort == null;
+        return sendsDatagrams() && healthPort == null;
+    }
+
+    private boolean sendsDatagrams() {
+        return isUdp() && directorProtocol != DirectorProtocol.TCP;
     }
 
     private boolean isUdp() {
@@ -195,7 +210,11 @@ final class GatewayFlags {
         if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
             throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
         }
-        if (isUdp() && (listensWithTls() || connectsWithTls())) {
+        if (directorProtocol != null && protocol != Protocol.UDP) {
+            throw new IllegalArgumentException(
+                    "--protocol: " + service() + " (expected: udp with --director-protocol)");
+        }
+        if ((isUdp() && listensWithTls()) || (sendsDatagrams() && connectsWithTls())) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " with a TLS flag (expected: no TLS with datagrams)");
         }
@@ -223,6 +242,9 @@ final class GatewayFlags {
                             case SYSLOG -> JsonObject.of("protocol", "tcp", "framing", "auto");
                             case FLOW -> JsonObject.of("protocol", "udp", "flow", "auto");
                         });
+        if (directorProtocol == DirectorProtocol.TCP) {
+            listener.put("director_protocol", "tcp");
+        }
         if (listensWithTls()) {
             var files = JsonObject.of("cert_file", absolute(certificate), "key_file", absolute(key));
             listener.put(

@@ -267,7 +267,8 @@ public final class ListenerLoops {
 
     private List<ListenerSettings> listenersAt(int port, ListenerSettings sender) {
         return listeners.stream()
-                .filter(each -> each.address().port() == port && isUdp(each) == isUdp(sender))
+                .filter(each -> each.address().port() == port
+                        && isUdp(each) == sender.protocol().sendsDatagrams())
                 .toList();
     }
 

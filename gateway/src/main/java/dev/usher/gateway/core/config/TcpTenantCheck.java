@@ -3,22 +3,23 @@ package dev.usher.gateway.core.config;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
-import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Finds TCP listeners that lead to a port whose service takes a header from a token. Such a listener relays the
-/// client's bytes, and so the client's own value of that header. *Stateless.*
+/// Finds TCP and UDP listeners that lead to a TCP port whose service takes a header from a token. Such a listener
+/// relays the client's bytes, and so the client's own value of that header. *Stateless.*
 public final class TcpTenantCheck {
     private TcpTenantCheck() {}
 
     public static List<String> warnings(ListenerSettings listener, Collection<ClusterSettings> clusters) {
-        if (!(listener.protocol() instanceof TcpListenerSettings)) {
+        if (listener.protocol() instanceof HttpListenerSettings
+                || listener.protocol().sendsDatagrams()) {
             return List.of();
         }
         var warnings = new ArrayList<String>();
@@ -31,7 +32,8 @@ public final class TcpTenantCheck {
                     .sorted()
                     .toList();
             if (!headers.isEmpty()) {
-                warnings.add("TCP listener " + listener.name() + " cannot set " + String.join(", ", headers)
+                warnings.add(listener.protocol().name() + " listener " + listener.name() + " cannot set "
+                        + String.join(", ", headers)
                         + " from the token, so its clients can name any tenant at " + target
                         + " (expected: protocol: http, or a port of the Directors without such a header)");
             }

@@ -55,7 +55,7 @@ public final class OpenFileBudget {
             case HttpListenerSettings _ -> 2;
             case TcpListenerSettings tcp ->
                 tcp.syslog() != null && tcp.syslog().spread() ? 1 + directorsMax(settings) : 2;
-            case UdpListenerSettings udp -> udp.session() == SessionMode.NONE ? 0 : 1;
+            case UdpListenerSettings udp -> udp.sendsDatagrams() && udp.session() != SessionMode.NONE ? 1 : 0;
         };
     }
 

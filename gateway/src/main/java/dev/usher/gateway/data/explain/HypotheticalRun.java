@@ -207,14 +207,16 @@ final class HypotheticalRun {
         return choice.remaining() == 0 ? cluster.noDirectorCause(choice) : null;
     }
 
-    /// Whether `balancing.policy` picks the Director. It does not for spread messages and flow exporters.
+    /// Whether `balancing.policy` picks the Director. It does not for spread messages, flow exporters, and datagrams
+    /// that go on by TCP.
     private boolean followsPolicy() {
         return switch (settings.protocol()) {
             case HttpListenerSettings _ -> true;
             case TcpListenerSettings tcp ->
                 tcp.syslog() == null || !tcp.syslog().spread();
             case UdpListenerSettings udp ->
-                udp.session() != UdpListenerSettings.SessionMode.NONE
+                udp.sendsDatagrams()
+                        && udp.session() != UdpListenerSettings.SessionMode.NONE
                         && udp.flows().protocol() == UdpListenerSettings.FlowProtocol.NONE;
         };
     }

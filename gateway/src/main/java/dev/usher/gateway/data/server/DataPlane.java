@@ -28,6 +28,7 @@ import dev.usher.gateway.data.loop.TokenUsageCollector;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
+import dev.usher.gateway.data.relay.tcp.UrgentByte;
 import dev.usher.gateway.data.spool.BacklogForecast;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.Spools;
@@ -143,6 +144,8 @@ public final class DataPlane {
         var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
+        } else if (settings.protocol().syslog() != null) {
+            UrgentByte.prepare();
         } else if (listener.isHttp() && certificates == null) {
             loops.openSplicers();
         }

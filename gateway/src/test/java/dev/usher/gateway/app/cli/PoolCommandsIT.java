@@ -87,6 +87,15 @@ class PoolCommandsIT extends CommandFixture {
     }
 
     @Test
+    void aFlagSendsDatagramsOnByTcp() {
+        var flags = "gateway --print --listen :0 --to a:1 --director-protocol tcp --protocol ";
+
+        assertThat(run(flags + "udp --to-tls").ok()).contains("director_protocol: tcp", "tls:");
+        assertThat(run(flags + "udp --tls-key none").failed(2)).contains("no TLS with datagrams");
+        assertThat(run(flags + "flow").failed(2)).contains("--protocol: flow (expected: udp with --director-protocol)");
+    }
+
+    @Test
     void theWordPoolMeansNoOtherCluster() {
         run("create pool main --directors 127.0.0.1:80").ok();
 

@@ -16,6 +16,7 @@ class UdpSessionLimitsTest {
                   - {name: a, protocol: udp, address: "127.0.0.1:1", target: {cluster: c, service: s}}
                   - {name: b, protocol: udp, address: "127.0.0.1:2", target: {cluster: c, service: s}, limits: {sessions: 10}}
                   - {name: c, protocol: tcp, address: "127.0.0.1:1", target: {cluster: c, service: s}}
+                  - {name: d, protocol: udp, address: "127.0.0.1:3", target: {cluster: c, service: s}, director_protocol: tcp}
                 """;
         var listeners = GatewayConfiguration.parse("gateway.yaml", text, Path.of(""), _ -> null)
                 .value()
@@ -23,6 +24,6 @@ class UdpSessionLimitsTest {
 
         var limited = UdpSessionLimits.apply(listeners, () -> 4000);
 
-        assertThat(limited).map(listener -> listener.limits().connections()).containsExactly(1000, 10, 10_000);
+        assertThat(limited).map(listener -> listener.limits().connections()).containsExactly(1000, 10, 10_000, 10_000);
     }
 }

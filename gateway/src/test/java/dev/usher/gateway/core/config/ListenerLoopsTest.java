@@ -65,6 +65,14 @@ class ListenerLoopsTest {
     }
 
     @Test
+    void aUdpListenerThatSendsByTcpIsNotItsOwnDirector() {
+        assertThat(mistakes(
+                        listener("in", "udp, director_protocol: tcp", ":5514", "cluster: a"),
+                        pool("a", "127.0.0.1:5514")))
+                .isEmpty();
+    }
+
+    @Test
     void aChainOfListenersIsRefusedOnlyIfItCloses() {
         var listeners = listener("one", "tcp", ":1001", "cluster: a")
                 + listener("two", "http", ":1002", "cluster: b")

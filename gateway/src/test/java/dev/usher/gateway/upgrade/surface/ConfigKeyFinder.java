@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 final class ConfigKeyFinder {
     private static final String UNKNOWN_KEY = "zzzzzzzz";
     private static final Pattern EXPECTED = Pattern.compile("\\(expected: (.*)\\)$");
+    private static final Pattern ITEM_KEY = Pattern.compile("(\\w+\\[)(\\d+)(]\\.\\w+)");
     private static final String SECTION_EXPECTED = "keys and values";
 
     private final Map<String, String> kindKeys;
@@ -94,6 +95,12 @@ final class ConfigKeyFinder {
         // No key takes a list of lists.
         var wrong = example.with(location, JsonArray.of(JsonArray.of()));
         var reading = wrong.read();
+        var item = ITEM_KEY.matcher(location);
+        if (reading.problemAt(location).startsWith("has no effect") && item.matches()) {
+            // Keys of one kind can exclude each other. The next item of the list then allows this one.
+            addKey(example, item.group(1) + (Integer.parseInt(item.group(2)) + 1) + item.group(3), path);
+            return;
+        }
         if (reading.mistakes().stream().noneMatch(mistake -> mistake.path().startsWith(location))) {
             // A section that is switched off ignores its other keys.
             reading =

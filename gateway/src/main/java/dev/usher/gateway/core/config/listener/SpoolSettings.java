@@ -33,6 +33,7 @@ public record SpoolSettings(
                             .tagged(ListenerReload.AT_ONCE)
                             .defaultNote("3.5 times the rate of arrival, and at least 500")
                             .doc("How many datagrams a second each target gets from the spool. New datagrams queue"
-                                    + " behind the spooled ones, so it must exceed the rate at which Devices send.")))
+                                    + " behind the spooled ones, so it must exceed the rate at which Devices send."
+                                    + " It has no effect with `director_protocol: tcp`.")))
             .doc("Keeps datagrams on disk while no Director takes them. It is not for `session: request_reply`.");
 }

@@ -75,7 +75,7 @@ public record UdpListenerSettings(
                 integer("sessions", 10_000, 1, 1_000_000)
                         .tagged(AT_ONCE)
                         .doc("How many sessions may be open. Each has a socket, so the gateway uses at most half of its"
-                                + " limit of open files for them."),
+                                + " limit of open files for them. With `director_protocol: tcp` they have none."),
                 integer("sessions_per_source", 1_000, 1, 1_000_000)
                         .tagged(AT_ONCE)
                         .doc("How many sessions one address may have."),
