@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One append-only file of records, and how far it is read and confirmed. *Confined to one thread.*
@@ -43,6 +44,14 @@ final class Segment {
 
     /// A Director may have got the records before this offset.
     private int sentOffset;
+
+    /// What the next process would take for `sentOffset`.
+    private int savedSentOffset;
+
+    /// Whether the cursor was changed, and whether a write of it has failed, since [#prepareCursorSync].
+    private boolean cursorChanged;
+
+    private boolean cursorWriteFailed;
 
     interface Reader {
         /// Fewer bytes if the file ends before, and none if it is missing.
@@ -136,7 +145,10 @@ final class Segment {
                 bytes = Math.max(bytes, confirmed.offset) + (written > confirmed.messages ? 1 : 0);
             }
             deliveredMessages = confirmed.messages;
+            // Its process may have been killed before the sync.
+            cursorChanged = true;
         }
+        savedSentOffset = sentOffset;
     }
 
     void saveCursor() {
@@ -149,10 +161,30 @@ final class Segment {
                 .putInt(sentOffset)
                 .putInt(messages);
         cursor.putInt(SegmentFormat.checksum(cursor, 0, cursor.position()));
+        cursorChanged = true;
         try {
             storage.write(name.cursorFile(), 0, cursor.flip());
+            savedSentOffset = sentOffset;
         } catch (IOException _) {
             // The cursor only spares duplicates, and a full disk must not stop the replay that frees it.
+            cursorWriteFailed = true;
+            if (sentOffset > savedSentOffset) {
+                // The old one would say of sent records that no Director has got them.
+                storage.tryDelete(name.cursorFile());
+            }
+        }
+    }
+
+    /// Repeats a failed write of the cursor, and adds to `paths` what has to be synced for the cursor.
+    void prepareCursorSync(Set<Path> paths) {
+        if (cursorWriteFailed) {
+            cursorWriteFailed = false;
+            saveCursor();
+            paths.add(name.folder());
+        }
+        if (cursorChanged) {
+            cursorChanged = false;
+            paths.add(name.cursorFile());
         }
     }
 

@@ -44,10 +44,12 @@ final class SegmentList {
         }
         var segment = open(name);
         if (segment.isConfirmed()) {
-            segment.delete();
+            delete(segment);
             return;
         }
         segments.put(name.file(), segment);
+        // Its process may have been killed before it synced them.
+        disk.unsyncedFolders.addAll(List.of(name.folder(), disk.folder));
         segment.unsyncedTail = UnsyncedTail.find(disk.storage, name);
         if (segment.unsyncedTail != null && disk.writeFault == null) {
             disk.onWriteFailed(name.file(), new IOException("an earlier process could not sync " + name.file()));
@@ -133,8 +135,13 @@ final class SegmentList {
         }
         writer.onDeleted(segment);
         // One that cannot be deleted stays listed, or it would be adopted again.
-        segment.delete();
+        delete(segment);
         segments.remove(segment.name.file());
         disk.usedBytes.addAndGet(-segment.bytes);
+    }
+
+    private void delete(Segment segment) throws IOException {
+        segment.delete();
+        disk.unsyncedProgress.add(segment.name.folder());
     }
 }

@@ -38,6 +38,10 @@ record SegmentName(String queue, Path file, Path cursorFile, long generation, lo
         return Long.parseUnsignedLong(digits, 16);
     }
 
+    Path folder() {
+        return Objects.requireNonNull(file.getParent());
+    }
+
     Path unsyncedFile() {
         var path = file.toString();
         return Path.of(path.substring(0, path.lastIndexOf('.')) + ".unsynced");

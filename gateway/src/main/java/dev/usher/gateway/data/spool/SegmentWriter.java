@@ -24,7 +24,13 @@ final class SegmentWriter {
     /// Those that the current segment has. Each segment repeats them, as earlier ones are deleted.
     private final Set<SpoolBatch> writtenTemplates = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /// Those that the batches of the group need, and in `groupOnItsOwn` the group with all of them: a group begins a
+    /// new segment if the current one does not take it.
+    private final Set<SpoolBatch> groupTemplates = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final List<SpoolBatch> groupOnItsOwn = new ArrayList<>();
     private final List<SpoolBatch> group = new ArrayList<>();
+    private int groupOnItsOwnBytes;
     private int groupBytes;
     private @Nullable Segment current;
 
@@ -44,18 +50,24 @@ final class SegmentWriter {
             writtenTemplates.clear();
         }
         for (var each : templates) {
-            if (writtenTemplates.add(each)) {
-                add(new SpoolBatch(each.origin(), each.kind(), batch.arrivalMillis(), false, 0, each.payload()));
+            if (groupTemplates.add(each)) {
+                var copy = new SpoolBatch(each.origin(), each.kind(), batch.arrivalMillis(), false, 0, each.payload());
+                add(copy, writtenTemplates.add(each));
             }
         }
-        add(batch);
+        add(batch, true);
+        if (groupOnItsOwnBytes >= WRITE_BYTES) {
+            flush();
+        }
     }
 
-    private void add(SpoolBatch batch) {
-        group.add(batch);
-        groupBytes += SegmentFormat.recordBytes(batch);
-        if (groupBytes >= WRITE_BYTES) {
-            flush();
+    private void add(SpoolBatch batch, boolean isNewToSegment) {
+        int bytes = SegmentFormat.recordBytes(batch);
+        groupOnItsOwn.add(batch);
+        groupOnItsOwnBytes += bytes;
+        if (isNewToSegment) {
+            group.add(batch);
+            groupBytes += bytes;
         }
     }
 
@@ -100,6 +112,9 @@ final class SegmentWriter {
         disk.usedBytes.addAndGet(bytes.limit());
         group.clear();
         groupBytes = 0;
+        groupOnItsOwn.clear();
+        groupOnItsOwnBytes = 0;
+        groupTemplates.clear();
     }
 
     /// Tries again to write the segments in memory, and returns whether none is left.
@@ -123,12 +138,12 @@ final class SegmentWriter {
     }
 
     private ByteBuffer encode(Segment segment) {
-        var out = disk.emptyBuffer(SegmentFormat.FILE_HEADER_BYTES + groupBytes);
+        var out = disk.emptyBuffer(SegmentFormat.FILE_HEADER_BYTES + groupOnItsOwnBytes);
         if (segment.bytes == 0) {
             SegmentFormat.writeFileHeader(out, segment.marker);
         }
         int messages = segment.messages;
-        for (var batch : group) {
+        for (var batch : segment.bytes == 0 ? groupOnItsOwn : group) {
             SegmentFormat.writeRecord(out, segment.marker, messages, batch);
             messages += batch.messages();
         }
@@ -146,6 +161,7 @@ final class SegmentWriter {
         } catch (IOException failure) {
             disk.onWriteFailed(file, failure);
             removeFrom(file, offset);
+            disk.unsyncedProgress.add(offset == 0 ? segment.name.folder() : file);
             return false;
         }
     }

@@ -132,6 +132,10 @@ public final class Spool {
         boolean waits = false;
         try {
             waits = polls > 0 && !disk.locks.tryOwnSockets();
+            if (!waits && disk.locks.isOpen()) {
+                // New datagrams must not overtake those that the other process has written since the last check.
+                disk.runNow(this::adoptSegments);
+            }
         } finally {
             if (waits) {
                 disk.thread.after(SOCKETS_POLL, () -> disk.runNow(() -> pollSockets(read, polls - 1)));
@@ -141,7 +145,9 @@ public final class Spool {
         }
     }
 
+    /// First writes what waits, so that the next reader of the sockets finds it.
     public void releaseSockets() {
+        disk.execute(() -> queues().forEach(SpoolQueue::write));
         disk.execute(disk.locks::releaseSockets);
     }
 

@@ -36,6 +36,11 @@ final class SpoolDisk {
     final AtomicLong refused = new AtomicLong();
 
     final Set<Path> unsyncedFolders = new HashSet<>();
+
+    /// Cursors, files that were cut, and folders with deletions. Their syncs only spare duplicates after a power
+    /// failure, so one that fails is repeated and is no fault.
+    final Set<Path> unsyncedProgress = new HashSet<>();
+
     volatile long sizeBytes;
 
     /// Why nothing can be written; null if it can.
@@ -136,7 +141,7 @@ final class SpoolDisk {
     /// Has room for `bytes`, and is valid until the next call.
     ByteBuffer emptyBuffer(int bytes) {
         if (buffer == null || buffer.capacity() < bytes) {
-            buffer = ByteBuffer.allocate(Math.min(2 * bytes, SegmentFormat.RECORD_BYTES_MAX));
+            buffer = ByteBuffer.allocate(bytes + bytes / 2);
         }
         return buffer.clear();
     }

@@ -27,9 +27,13 @@ final class SpoolSync {
     private Runnable awaitRunning = () -> {};
 
     /// @param ends how far each segment was written when the round began
+    /// @param progress what it syncs of [SpoolDisk#unsyncedProgress]
     /// @param repairs whether the round ends the write fault if it succeeds
     private record Round(
-            Map<Segment, Segment.Position> ends, boolean repairs, CompletableFuture<Map<Path, IOException>> failures) {}
+            Map<Segment, Segment.Position> ends,
+            List<Path> progress,
+            boolean repairs,
+            CompletableFuture<Map<Path, IOException>> failures) {}
 
     /// @param queues a live view
     SpoolSync(SpoolDisk disk, Collection<SpoolQueue> queues) {
@@ -46,6 +50,7 @@ final class SpoolSync {
         var ends = new LinkedHashMap<Segment, Segment.Position>();
         var paths = new ArrayList<Path>();
         for (var segment : segments()) {
+            segment.prepareCursorSync(disk.unsyncedProgress);
             if (segment.unwritten == null && !segment.isSynced() && (repairs || segment.unsyncedTail == null)) {
                 ends.put(segment, segment.end());
                 paths.add(segment.name.file());
@@ -53,10 +58,13 @@ final class SpoolSync {
         }
         paths.addAll(disk.unsyncedFolders);
         disk.unsyncedFolders.clear();
+        paths.forEach(disk.unsyncedProgress::remove);
+        var progress = List.copyOf(disk.unsyncedProgress);
+        disk.unsyncedProgress.clear();
         var probe = repairs || disk.probeWanted ? disk.faultyFolder.resolve("probe") : null;
         disk.probeWanted = false;
-        if (probe != null || !paths.isEmpty()) {
-            var round = new Round(ends, repairs, new CompletableFuture<>());
+        if (probe != null || !paths.isEmpty() || !progress.isEmpty()) {
+            var round = new Round(ends, progress, repairs, new CompletableFuture<>());
             awaitRunning = disk.thread.startSync(() -> run(round, paths, probe));
             running = round;
         }
@@ -122,6 +130,7 @@ final class SpoolSync {
             if (probe != null && failures.isEmpty()) {
                 attempt(probe, () -> probe(probe), failures);
             }
+            round.progress.forEach(path -> attempt(path, () -> disk.storage.sync(path), failures));
         } finally {
             // If a bug ends the round, it must not pass for a success.
             for (var path : paths.subList(attempted, paths.size())) {
@@ -157,6 +166,10 @@ final class SpoolSync {
         awaitRunning.run();
         var failures = new HashMap<>(round.failures.join());
         running = null;
+        if (!failures.isEmpty()) {
+            repeatProgress(round, failures);
+        }
+        boolean failed = !failures.isEmpty();
         failures.forEach(disk::onWriteFailed);
         round.ends.forEach((segment, end) -> {
             if (failures.remove(segment.name.file()) == null) {
@@ -166,11 +179,25 @@ final class SpoolSync {
             }
         });
         failures.keySet().stream().filter(disk.storage::isFolder).forEach(disk.unsyncedFolders::add);
-        if (!round.failures.join().isEmpty()) {
+        if (failed) {
             queues.forEach(queue -> queue.segments.writer.endSegment());
             keepTails();
         } else if (round.repairs && segments().stream().allMatch(Segment::isWritten)) {
             disk.onRepaired();
+        }
+    }
+
+    /// Moves failures of the round's progress to the next round. The kernel does not write a cursor's page again.
+    private void repeatProgress(Round round, Map<Path, IOException> failures) {
+        for (var segment : segments()) {
+            if (failures.containsKey(segment.name.cursorFile())) {
+                segment.saveCursor();
+            }
+        }
+        for (var path : round.progress) {
+            if (failures.remove(path) != null) {
+                disk.unsyncedProgress.add(path);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.spool.SimulatedDisk.Mount;
+import dev.usher.gateway.testkit.SeededRuns;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ class SpoolQueueTest {
     private static final SpoolOrigin ORIGIN = new SpoolOrigin(IpAddress.v4(1), 1, IpAddress.v4(2), 2, "", "");
 
     private final FakeTicker time = new FakeTicker();
-    private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1), time);
+    private SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1), time);
     private Mount mount = open();
 
     @Test
@@ -80,6 +81,133 @@ class SpoolQueueTest {
         assertThat(stored()).isEqualToIgnoringCase("ab");
     }
 
+    @Test
+    void whatWasReadStaysMarkedAlthoughItsCursorCannotBeWritten() {
+        onManyDisks(() -> {
+            append("a");
+            pass(30);
+            disk.failWrites(true);
+
+            read();
+
+            assertThat(stored()).isEqualTo("A");
+        });
+    }
+
+    @Test
+    void aCursorIsWrittenWhenTheDiskTakesWritesAgain() {
+        append("a");
+        var first = read();
+        append("b");
+        pass(30);
+        disk.failWrites(true);
+        queue().confirm(List.of(first.receipt()));
+        pass(10);
+
+        disk.failWrites(false);
+        mount.close();
+
+        assertThat(stored()).isEqualTo("b");
+    }
+
+    @Test
+    void aPowerFailureKeepsWhatWasReadASecondAgoMarked() {
+        onManyDisks(() -> {
+            append("a");
+            read();
+            append("b");
+
+            assertThat(storedAfterSyncAndPowerFailure()).isEqualTo("Ab");
+        });
+    }
+
+    @Test
+    void aPowerFailureDoesNotBringBackWhatWasDeletedASecondAgo() {
+        onManyDisks(() -> {
+            append("a");
+            pass(1400);
+
+            queue().confirm(List.of(read().receipt()));
+
+            assertThat(storedAfterSyncAndPowerFailure()).isEmpty();
+        });
+    }
+
+    @Test
+    void aPowerFailureDoesNotBringBackAPartOfAFailedWrite() {
+        onManyDisks(() -> {
+            append("a");
+            pass(1400);
+            disk.failWrites(true);
+            append("bcd");
+            pass(30);
+
+            disk.failWrites(false);
+
+            assertThat(storedAfterSyncAndPowerFailure()).isEqualToIgnoringCase("abcd");
+        });
+    }
+
+    @Test
+    void theSuccessorOfAKilledProcessSyncsItsFolders() {
+        onManyDisks(() -> {
+            append("a");
+            pass(30);
+            mount.kill();
+
+            mount = open();
+
+            assertThat(storedAfterSyncAndPowerFailure()).isEqualToIgnoringCase("a");
+        });
+    }
+
+    @Test
+    void aSuccessorKnowsOfTheLastDatagramsOfItsPredecessorBeforeItReadsTheSockets() {
+        mount.spool().whenSocketsAreFree(() -> {});
+        pass(10);
+        var successor = open().spool();
+        var waits = new ArrayList<Boolean>();
+        successor.whenSocketsAreFree(() -> waits.add(successor.awaitsPredecessor()));
+        append("a");
+
+        mount.spool().releaseSockets();
+        pass(15);
+
+        assertThat(waits).containsExactly(true);
+    }
+
+    @Test
+    void theSegmentThatAFailedWriteBeginsRepeatsTheTemplates() {
+        var template =
+                new SpoolBatch(ORIGIN, SpoolBatch.Kind.TEMPLATES, 0, false, 0, ByteBuffer.wrap(new byte[] {'t'}));
+        append("a", template);
+        pass(30);
+        disk.failWrites(true);
+        append("bc", template);
+        pass(30);
+
+        disk.failWrites(false);
+        mount.close();
+
+        assertThat(stored()).isEqualTo("tatbc");
+    }
+
+    /// What a fault leaves on the disk is random.
+    private void onManyDisks(Runnable test) {
+        SeededRuns.forAll(100, random -> {
+            mount.kill();
+            disk = new SimulatedDisk(random, time);
+            mount = open();
+            test.run();
+        });
+    }
+
+    private String storedAfterSyncAndPowerFailure() {
+        pass(1400);
+        disk.powerFailure();
+        return stored();
+    }
+
     private Mount open() {
         return disk.open(time, 1 << 20, _ -> {});
     }
@@ -88,10 +216,13 @@ class SpoolQueueTest {
         return mount.spool().queue("default");
     }
 
-    private void append(String letters) {
+    private void append(String letters, SpoolBatch... templates) {
         letters.chars().forEach(letter -> {
             var payload = ByteBuffer.wrap(new byte[] {(byte) letter, '\n'});
-            queue().append(new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 0, false, 1, payload), List.of(), () -> {});
+            queue().append(
+                            new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 0, false, 1, payload),
+                            List.of(templates),
+                            () -> {});
         });
     }
 
