@@ -86,6 +86,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void theDeliveryCoreHasNoSocketsFilesOrThreads() {
+        assertThat(CLASSES.getPackage("dev.usher.gateway.data.delivery").getClassDependenciesFromThisPackage())
+                .map(dependency -> dependency.getTargetClass().getName())
+                .isNotEmpty()
+                .noneMatch(name -> name.matches(
+                        "(io.netty.(channel|handler|util.concurrent)|java.net|java.nio.(channels|file)).*"))
+                .noneMatch(name -> name.matches("java.*(Thread|Executors|ExecutorService|Future).*"));
+    }
+
+    @Test
     void onlyOnePackageReadsClocks() {
         clockAccess().check(CLASSES);
 

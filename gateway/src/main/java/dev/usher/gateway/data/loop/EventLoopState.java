@@ -7,6 +7,7 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.limit.OverloadGuard;
@@ -16,6 +17,7 @@ import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.EventLoopClusters;
 import dev.usher.gateway.data.upstream.FallbackRouter;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
@@ -35,6 +37,7 @@ import java.util.stream.StreamSupport;
 /// shutdown. *Confined to its event loop,* except the constructor.
 public final class EventLoopState {
 
+    private static final System.Logger LOG = System.getLogger(EventLoopState.class.getName());
     private static final Duration PERIOD = Duration.ofMillis(100);
 
     /// How many streams leave their fallback in half a second.
@@ -49,12 +52,16 @@ public final class EventLoopState {
     public final EventLoopTokenTraffic tokenTraffic;
     public final DecisionHistory served;
     public final ProcessCondition condition;
+
+    /// For syslog. It has to outlast the connections of Devices.
+    public final UnreadLedger unreadMessages = new UnreadLedger(EventLoopState::logUnread);
     private final BufferMemoryMonitor memory;
     private final Ticker ticker;
     private final OverloadGuard.EventLoopLag lag;
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
     private long periodicRuns;
+    private long schedules;
 
     EventLoopState(
             DataPlaneDependencies shared,
@@ -77,6 +84,19 @@ public final class EventLoopState {
         this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
+    }
+
+    private static void logUnread(EndpointHealth endpoint, long messages) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "director {0}: messages may be lost ({1}): it failed after it had ended its output without confirming them",
+                endpoint.director(),
+                Long.toString(messages));
+    }
+
+    /// Counts up, so that relays can spread their periodic work.
+    public long nextScheduleNumber() {
+        return schedules++;
     }
 
     /// Visits the authorised TCP connections.
@@ -170,6 +190,7 @@ public final class EventLoopState {
         long nowNanos = ticker.nanos();
         relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
         relayGroups.removeIf(RelayGroup::hasEnded);
+        unreadMessages.runPeriodicTasks(nowNanos);
         clusters.updateShares(nowNanos);
         lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
         periodicRuns++;

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
@@ -26,6 +27,7 @@ abstract class CopyQueue implements RelayGroup {
     final CopyTarget target;
     final CopyCounters counters;
     final OpenFileBudget openFiles;
+    final UnreadLedger unread = new UnreadLedger((_, _) -> {});
 
     private long queuedBytes;
     private long lastOfferNanos;
@@ -137,6 +139,7 @@ abstract class CopyQueue implements RelayGroup {
         boolean quiet = nowNanos - lastOfferNanos >= LAST_COPIES_NANOS;
         ended = quiet && (removed && !isConfigured() || listener.isPastDeadline(nowNanos));
         guard(cluster() == null || finishing && quiet ? this::discard : () -> check(nowNanos));
+        unread.runPeriodicTasks(nowNanos);
     }
 
     private boolean isConfigured() {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Opens connections to Directors for a TCP listener, and records their failures. *Confined to one event loop.*
+/// Opens connections to Directors for a listener, and records their failures. *Confined to one event loop.*
 ///
 /// @param proxyHeader empty for none
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -35,7 +35,7 @@ record DirectorDialer(ListenerContext listener, ListenerSettings settings, Event
                 done.accept(failure);
                 return;
             }
-            long overdueNanos = settings.tcp().syslog() == null ? -1 : listener.ticker.nanos() - deadlineNanos;
+            long overdueNanos = settings.protocol().syslog() == null ? -1 : listener.ticker.nanos() - deadlineNanos;
             // From a Device's address, a failure may be that of the route back to it: no reason to eject a Director.
             if (foreignSource == null && !peer.isAbandoned() && overdueNanos < STALLED_NANOS) {
                 state.clusters.recordConnectFailure(endpoint, failure);

@@ -3,10 +3,12 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
-import dev.usher.gateway.data.relay.syslog.HoldCheck;
+import dev.usher.gateway.data.relay.syslog.SyslogSocket;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
@@ -45,7 +47,11 @@ record HoldCheckEnvironment(
     }
 
     @Override
-    public void connect(TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
+    public StreamSocket newSocket(StreamSocket.Listener listener) {
+        return new SyslogSocket(listener, this::connect, dialer.state().condition::reportInternalError);
+    }
+
+    private void connect(TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
         // From the gateway's own address, as the way back to one Device may be broken.
         dialer.connect(
                 endpoint, Objects.requireNonNullElse(directors.connector(endpoint), lastConnector), null, peer, done);

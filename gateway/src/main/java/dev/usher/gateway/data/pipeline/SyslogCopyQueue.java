@@ -5,7 +5,6 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
-import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.syslog.SyslogCopy;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
@@ -22,8 +21,6 @@ final class SyslogCopyQueue extends CopyQueue {
 
     private final Set<Connection> open = new LinkedHashSet<>();
     private final Set<SyslogCopy> unflushed = new LinkedHashSet<>();
-    private final UnreadLedger unread = new UnreadLedger(UnreadLedger::isDead, (_, _) -> {});
-    private long schedules;
     private long uncountedDrops;
 
     SyslogCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles) {
@@ -45,7 +42,6 @@ final class SyslogCopyQueue extends CopyQueue {
                 connection.close();
             }
         }
-        unread.runPeriodicTasks(nowNanos);
     }
 
     @Override
@@ -60,7 +56,7 @@ final class SyslogCopyQueue extends CopyQueue {
     }
 
     /// The copy of one Device's connection. It opens with a message, also after it was closed.
-    final class Connection extends TcpUpstream implements SyslogCopy.Sink {
+    final class Connection extends CopyUpstream implements SyslogCopy.Sink {
 
         private final AuthenticatedExchange original;
         private final ByteBufAllocator allocator;
@@ -69,9 +65,8 @@ final class SyslogCopyQueue extends CopyQueue {
 
         Connection(TcpUpstream main, AuthenticatedExchange original, ByteBufAllocator allocator) {
             super(
-                    main.listener,
+                    SyslogCopyQueue.this,
                     main.listenerSettings,
-                    main.state,
                     new ServiceDirectorSelector(main.state.clusters, original, main.settings),
                     main.origin);
             this.original = original;
@@ -110,8 +105,7 @@ final class SyslogCopyQueue extends CopyQueue {
             var inserter = sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                     ? new SyslogOriginInserter(origin.source(), ticker::epochMillis)
                     : null;
-            copy = new SyslogCopy(
-                    Objects.requireNonNull(settings.syslog()), this, counters.messages, inserter, allocator);
+            copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters.messages, inserter);
             return open.add(this);
         }
 
@@ -136,32 +130,8 @@ final class SyslogCopyQueue extends CopyQueue {
         }
 
         @Override
-        SourceAddressMode sourceAddress() {
-            return Objects.requireNonNullElse(target.sourceAddress(), super.sourceAddress());
+        public ByteBufAllocator allocator() {
+            return allocator;
         }
-
-        @Override
-        public long nextScheduleNumber() {
-            return schedules++;
-        }
-
-        @Override
-        public UnreadLedger unreadMessages() {
-            return unread;
-        }
-
-        @Override
-        public void addBufferedBytes(long change) {
-            addBytes(change);
-        }
-
-        @Override
-        public boolean isMemoryShort() {
-            return isHalfFull();
-        }
-
-        /// Lost copies are only counted: the warning would say that the Device's messages were lost.
-        @Override
-        public void onMessagesLost(long count, String reason) {}
     }
 }

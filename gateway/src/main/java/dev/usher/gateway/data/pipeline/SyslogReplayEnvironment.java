@@ -1,36 +1,35 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.Replay;
+import dev.usher.gateway.data.delivery.SpoolReader;
+import dev.usher.gateway.data.delivery.SyslogReplay;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
-import dev.usher.gateway.data.relay.device.UnreadLedger;
-import dev.usher.gateway.data.relay.syslog.SyslogReplay;
-import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
+import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.util.Objects;
 
 /// Gives a [SyslogReplay] what it needs of the gateway. *Confined to one event loop.*
-record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state, TcpExchangeRegistry registry)
-        implements SyslogReplay.Environment {
+record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state) implements SyslogReplay.Environment {
+    Replay newReplay(SpoolReader reader) {
+        var protocol = listener.settings().protocol();
+        return new SyslogReplay(
+                reader, protocol, new SyslogFrameWriter(null, Objects.requireNonNull(protocol.syslog())), this);
+    }
+
     @Override
-    public long nowNanos() {
-        return listener.ticker.nanos();
+    public Ticker ticker() {
+        return listener.ticker;
     }
 
     @Override
     public UpstreamCallbacks upstream(SpoolOrigin from, DirectorSelector route) {
-        return new TcpUpstream(listener, listener.settings(), state, (ServiceDirectorSelector) route, from) {
-            @Override
-            public long nextScheduleNumber() {
-                return 0;
-            }
-
-            @Override
-            public UnreadLedger unreadMessages() {
-                return registry.unreadMessages;
-            }
-        };
+        return new TcpUpstream(listener, listener.settings(), state, (ServiceDirectorSelector) route, from);
     }
 
     @Override

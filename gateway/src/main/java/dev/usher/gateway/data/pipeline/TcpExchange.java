@@ -12,12 +12,10 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.device.MessageAccounting;
-import dev.usher.gateway.data.relay.device.RouteQueue;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
-import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
@@ -35,6 +33,7 @@ import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.state.ThrottleOrder;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -254,20 +253,14 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         return listener.spool == null
                 ? null
                 : new SpoolAccess(
-                        new RouteQueue(listener.spool),
+                        listener.spool,
                         origin,
-                        client.connection().channel().attr(PLACE).get(),
-                        ticker);
+                        client.connection().channel().attr(PLACE).get());
     }
 
     @Override
-    public long nextScheduleNumber() {
-        return registry.nextScheduleNumber();
-    }
-
-    @Override
-    public UnreadLedger unreadMessages() {
-        return registry.unreadMessages;
+    public ByteBufAllocator allocator() {
+        return client.connection().channel().alloc();
     }
 
     @Override

@@ -6,11 +6,9 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.loop.RelayGroup;
-import dev.usher.gateway.data.relay.device.UnreadLedger;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,36 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /// The authorised TCP connections of one event loop. *Confined to that event loop.*
 final class TcpExchangeRegistry implements RelayGroup {
-    private static final System.Logger LOG = System.getLogger(TcpExchangeRegistry.class.getName());
-
-    final UnreadLedger unreadMessages = new UnreadLedger(UnreadLedger::isDead, TcpExchangeRegistry::logUnread);
 
     final CopyQueues<SyslogCopyQueue> copies;
 
     private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
-    private long schedules;
 
     TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) {
         this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
     }
 
-    private static void logUnread(EndpointHealth endpoint, long messages) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "director {0}: messages may be lost ({1}): it failed after it had ended its output without confirming them",
-                endpoint.director(),
-                Long.toString(messages));
-    }
-
     void add(TcpExchange exchange) {
         byConnection.put(exchange.client.connection(), exchange);
-    }
-
-    long nextScheduleNumber() {
-        return schedules++;
     }
 
     void remove(TcpExchange exchange) {
@@ -80,7 +62,6 @@ final class TcpExchangeRegistry implements RelayGroup {
     public void runPeriodicTasks(long nowNanos) {
         long nowMillis = ticker.epochMillis();
         forEach(exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
-        unreadMessages.runPeriodicTasks(nowNanos);
         if (finishing) {
             // Also finishes connections that were authorised after the shutdown began.
             finish();

@@ -7,7 +7,6 @@ import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.relay.syslog.ReadTurns;
-import dev.usher.gateway.data.relay.syslog.SyslogReplay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
 import dev.usher.gateway.data.relay.tcp.UrgentByte;
@@ -52,13 +51,10 @@ public final class TcpPipeline {
 
     /// Has the spool of `listener`, if it has one, replayed until the listener ends.
     public void replaySpool(ListenerContext listener) {
-        registries.forEach((state, registry) -> {
-            var environment = new SyslogReplayEnvironment(listener, state, registry);
-            state.eventLoop.execute(() -> SpoolReplays.start(
-                    listener,
-                    state,
-                    reader -> new SyslogReplay(reader, listener.settings().tcp(), environment)));
-        });
+        for (var state : loops.states()) {
+            var environment = new SyslogReplayEnvironment(listener, state);
+            state.eventLoop.execute(() -> SpoolReplays.start(listener, state, environment::newReplay));
+        }
     }
 
     /// Takes a connection from the accepting thread, as [HttpPipeline#serve] does.

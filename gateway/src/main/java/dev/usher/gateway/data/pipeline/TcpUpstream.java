@@ -1,22 +1,28 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
-import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.delivery.UnreadLedger;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
-import dev.usher.gateway.data.relay.syslog.HoldCheck;
+import dev.usher.gateway.data.relay.syslog.SyslogSocket;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
-import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import io.netty.buffer.ByteBufAllocator;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -25,15 +31,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects to Directors in the name of one Device, for its live connection or for its spooled messages. *Confined to
 /// one event loop.*
-abstract class TcpUpstream implements UpstreamCallbacks {
+class TcpUpstream implements UpstreamCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpUpstream.class.getName());
+
+    /// The origin of a connection that the sources of a UDP listener share.
+    static final SpoolOrigin SEVERAL_DEVICES = new SpoolOrigin(IpAddress.v4(0), 0, IpAddress.v4(0), 0, "", "");
 
     final ListenerContext listener;
 
     /// As they were when the connection was accepted.
     final ListenerSettings listenerSettings;
 
-    final TcpListenerSettings settings;
+    final ListenerProtocol settings;
     final EventLoopState state;
     final BufferMemoryMonitor memory;
     final Ticker ticker;
@@ -49,7 +58,7 @@ abstract class TcpUpstream implements UpstreamCallbacks {
             SpoolOrigin origin) {
         this.listener = listener;
         this.listenerSettings = listenerSettings;
-        this.settings = listenerSettings.tcp();
+        this.settings = listenerSettings.protocol();
         this.state = state;
         this.memory = state.condition.memory;
         this.ticker = listener.ticker;
@@ -68,6 +77,36 @@ abstract class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
+    public long epochMillis() {
+        return ticker.epochMillis();
+    }
+
+    @Override
+    public Timers timers() {
+        return Timers.on(state.eventLoop);
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return ByteBufAllocator.DEFAULT;
+    }
+
+    @Override
+    public long nextScheduleNumber() {
+        return state.nextScheduleNumber();
+    }
+
+    @Override
+    public UnreadLedger unreadMessages() {
+        return state.unreadMessages;
+    }
+
+    @Override
+    public StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener events) {
+        return new SyslogSocket(events, (peer, done) -> connect(endpoint, peer, done), this::onInternalError);
+    }
+
+    /// See [TcpRelayCallbacks#connect].
     public void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done) {
         var connector = directors.connector(endpoint);
         if (connector == null) {
@@ -113,7 +152,7 @@ abstract class TcpUpstream implements UpstreamCallbacks {
                         + "resend: off){3}",
                 listener.name,
                 endpoint.director(),
-                origin.source(),
+                sender(),
                 suppressed));
     }
 
@@ -126,7 +165,7 @@ abstract class TcpUpstream implements UpstreamCallbacks {
                         + "source_address){3}",
                 listener.name,
                 endpoint.director(),
-                origin.source(),
+                sender(),
                 suppressed));
     }
 
@@ -139,7 +178,7 @@ abstract class TcpUpstream implements UpstreamCallbacks {
                     "listener {0}: messages from {2} may be lost ({1}): {3}{4}",
                     listener.name,
                     Long.toString(count),
-                    origin.source(),
+                    sender(),
                     reason,
                     suppressed));
         }
@@ -160,6 +199,10 @@ abstract class TcpUpstream implements UpstreamCallbacks {
     @Override
     public RejectionCause onInternalError(Throwable error) {
         return state.condition.reportInternalError(error);
+    }
+
+    private String sender() {
+        return origin.equals(SEVERAL_DEVICES) ? "its Devices" : origin.source().toString();
     }
 
     SourceAddressMode sourceAddress() {

@@ -6,13 +6,14 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramCopy;
 import dev.usher.gateway.data.relay.datagram.DatagramDrop;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DeviceAccount;
@@ -156,7 +157,7 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
     public void onSessionEnded(SessionSummary summary) {}
 
     @Override
-    public void onInternalError(Throwable error) {
-        state.condition.reportInternalError(error);
+    public UpstreamCallbacks upstream(DirectorSelector directors) {
+        return new CopyUpstream(this, listener.settings(), selector, TcpUpstream.SEVERAL_DEVICES);
     }
 }

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -14,6 +16,11 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.delivery.DatagramBacklogs;
+import dev.usher.gateway.data.delivery.DatagramPolicy;
+import dev.usher.gateway.data.delivery.DeliveryLoop;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
@@ -25,7 +32,6 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -82,14 +88,14 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.socket = socket;
         this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
         var meters = listener.meters;
-        var context = new DatagramRelayContext(
-                listener.settings(),
-                socket,
-                state.eventLoop,
-                listener.ticker,
-                this,
+        var settings = (UdpListenerSettings) listener.settings().protocol();
+        var backlogs = new DatagramBacklogs(
+                DatagramPolicy.ofListener(settings, listener.spool, listener.ticker),
+                settings.queueBytes(),
                 meters.messages(),
-                meters.datagrams());
+                new DeliveryLoop(listener.ticker, Timers.on(state.eventLoop), this::onInternalError));
+        var binding = new DatagramRelayContext.Binding(listener.settings(), socket, state.eventLoop);
+        var context = new DatagramRelayContext(binding, settings, backlogs, this, meters.datagrams());
         this.relay = new DatagramRelay(context);
         this.copies = new CopyQueues<>(
                 key -> new UdpCopyQueue(key, openFiles, context, directors().routed()));
@@ -118,7 +124,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         }
         state.register(this);
         var files = new ReplayFiles(openFiles::tryTakeSpare, openFiles::take, openFiles::release);
-        replays = SpoolReplays.start(listener, state, reader -> relay.newReplay(reader, files));
+        replays = SpoolReplays.start(
+                listener,
+                state,
+                listener.settings().protocol().syslog() == null
+                        ? reader -> relay.newReplay(reader, files)
+                        : new SyslogReplayEnvironment(listener, state)::newReplay);
     }
 
     /// Waits until the socket is no longer read. Not for an event loop.
@@ -263,7 +274,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
-    public void onInternalError(Throwable error) {
+    public UpstreamCallbacks upstream(DirectorSelector directors) {
+        return new TcpUpstream(
+                listener, listener.settings(), state, (ServiceDirectorSelector) directors, TcpUpstream.SEVERAL_DEVICES);
+    }
+
+    private void onInternalError(Throwable error) {
         listener.meters.rejected(state.condition.reportInternalError(error));
     }
 
@@ -295,7 +311,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public boolean hasEnded() {
-        return finishing && relay.inFlight() == 0;
+        return finishing && relay.hasEnded();
     }
 
     @Override

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 final class UdpListenerSocket implements ListenerSocket {
     private static final Logger LOG = System.getLogger(UdpListenerSocket.class.getName());
 
+    /// Each socket has its own connections to Directors, of which syslog-ng accepts only ten by default.
+    private static final int SOCKETS_FOR_TCP_MAX = 2;
+
     private final ListenerContext listener;
     private final NettyResources netty;
     private final Resources resources;
@@ -82,9 +85,9 @@ final class UdpListenerSocket implements ListenerSocket {
                     : opened.getFirst().localAddress().getPort();
             return EpollUdpSocket.listen(new InetSocketAddress(host, port), opened.isEmpty(), bufferBytes);
         });
-        if (hasFlows(listener)) {
+        if (steersByAddress(listener)) {
             // Datagrams collect in the sockets from now on. A failure is reported at the start.
-            var _ = SourceSteering.byAddress(sockets);
+            var _ = SourceSteering.byAddress(used(listener, sockets));
         }
         return new UdpListenerSocket(listener, resources, sockets, false);
     }
@@ -117,8 +120,15 @@ final class UdpListenerSocket implements ListenerSocket {
         return ((UdpListenerSettings) listener.settings().protocol()).receiveBufferBytes();
     }
 
-    private static boolean hasFlows(ListenerContext listener) {
-        return ((UdpListenerSettings) listener.settings().protocol()).flows().protocol() != FlowProtocol.NONE;
+    private static boolean steersByAddress(ListenerContext listener) {
+        var settings = (UdpListenerSettings) listener.settings().protocol();
+        return settings.flows().protocol() != FlowProtocol.NONE || settings.syslog() != null;
+    }
+
+    private static List<UdpSocket> used(ListenerContext listener, List<UdpSocket> sockets) {
+        return listener.settings().protocol().syslog() == null
+                ? sockets
+                : sockets.subList(0, Math.min(sockets.size(), SOCKETS_FOR_TCP_MAX));
     }
 
     @Override
@@ -163,13 +173,13 @@ final class UdpListenerSocket implements ListenerSocket {
 
     /// Inherited and shared sockets are steered as their last listener needed it.
     private void steer() {
-        if (!hasFlows(listener)) {
+        if (!steersByAddress(listener)) {
             SourceSteering.byAddressAndPort(sockets);
-        } else if (!SourceSteering.byAddress(sockets)) {
+        } else if (!SourceSteering.byAddress(used(listener, sockets))) {
             LOG.log(
                     Level.WARNING,
-                    "listener {0}: the kernel refused SO_ATTACH_REUSEPORT_CBPF, so the flows of an exporter that sends"
-                            + " from several ports may reach a new Director before its sampling rates",
+                    "listener {0}: the kernel refused SO_ATTACH_REUSEPORT_CBPF, so what a Device sends from several"
+                            + " ports may change its order, and flows may reach a new Director before their sampling rates",
                     listener.name);
         }
     }

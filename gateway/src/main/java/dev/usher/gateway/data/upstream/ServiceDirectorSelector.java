@@ -9,7 +9,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -40,7 +40,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         this.exchange = exchange;
     }
 
-    /// One for the same service, which a later [#reroute] of this one does not change.
+    @Override
     public ServiceDirectorSelector copy() {
         return new ServiceDirectorSelector(clusters, exchange, traffic);
     }

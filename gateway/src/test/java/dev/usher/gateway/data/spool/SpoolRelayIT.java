@@ -334,7 +334,7 @@ class SpoolRelayIT {
                 gateway.publish(same -> same);
                 gateway.awaitReauthorised();
                 time.skip(Duration.ofSeconds(1));
-                gateway.setHealth("a", DirectorHealth.SLOW);
+                gateway.setHealth("a", DirectorHealth.SILENT);
                 await("the replay has left it", () -> gateway.directorState("a").inFlight() == 0);
                 gateway.awaitReauthorised();
             }

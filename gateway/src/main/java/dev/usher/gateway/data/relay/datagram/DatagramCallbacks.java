@@ -4,7 +4,8 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -76,6 +77,6 @@ public interface DatagramCallbacks {
 
     void onSessionEnded(SessionSummary summary);
 
-    /// Reports a bug of the gateway.
-    void onInternalError(Throwable error);
+    /// Connects to `directors` for `director_protocol: tcp`.
+    UpstreamCallbacks upstream(DirectorSelector directors);
 }

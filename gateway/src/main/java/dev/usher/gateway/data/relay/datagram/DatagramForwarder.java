@@ -3,47 +3,41 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DatagramBacklog;
+import dev.usher.gateway.data.delivery.DatagramOutlet;
+import dev.usher.gateway.data.delivery.DatagramQueue;
+import dev.usher.gateway.data.delivery.DatagramSource;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Queues datagrams and sends them to one Director, until that may no longer be selected; then to another. It picks a
-/// Director and opens a socket only when it has something to send. *Confined to one event loop.*
-final class DatagramForwarder implements QueueBacklog.Sender {
-    private static final int FLUSH_BYTES = 64 << 10;
-    /// One forwarder that waits may take this part of the room that all have.
-    private static final int QUEUE_SHARE = 4;
-    /// With a spool, datagrams wait in only this part of that room.
-    private static final int SPILL_SHARE = 8;
-    /// How many Directors one flush tries; the next periodic run goes on.
-    private static final int ATTEMPTS_MAX = 4;
-
+/// The way out of one [DatagramBacklog]: picks a Director, keeps a socket to it, and sends flow templates ahead of the
+/// data. It has a socket only once there is something to send. *Confined to one event loop.*
+final class DatagramForwarder implements DatagramOutlet, DatagramSink {
     private static final String NOT_SENT = "the kernel did not send the datagram";
+
+    final DatagramBacklog backlog;
 
     private final DatagramRelayContext context;
     private final @Nullable DatagramSession session;
     private final @Nullable FlowExporter exporter;
     private final @Nullable TemplateReplay templates;
     private final DatagramQueue queue;
-    private final @Nullable DatagramSpill spill;
     private final DirectorSelector firstDirectors;
     private @Nullable DirectorSocket socket;
     private @Nullable EndpointHealth preferred;
     /// Why the last attempt to open a socket failed; null if it did not.
     private @Nullable String openFailure;
-    private boolean listedAsUnflushed;
-    /// Since when the queue has made no progress.
-    private long waitingSinceNanos;
-    /// Whether the queue has waited for a Director since it was last empty; never with a spool.
-    private boolean waited;
+    /// Why it was closed; null until then.
+    private @Nullable RejectionCause closeCause;
 
     /// @param session null if sources share it
     DatagramForwarder(DatagramRelayContext context, @Nullable DatagramSession session, DirectorSelector directors) {
@@ -53,23 +47,18 @@ final class DatagramForwarder implements QueueBacklog.Sender {
         this.exporter = session == null ? null : session.exporter;
         this.templates = session == null ? null : session.templates;
         this.queue = new DatagramQueue(templates);
-        var spool = context.replays ? null : context.callbacks.spool();
-        this.spill = spool == null
-                ? null
-                : new DatagramSpill(
-                        new DatagramSpill.Listener(spool, context.settings, context.port, context.ticker),
-                        queue,
-                        session == null ? null : session.key);
+        this.backlog =
+                new DatagramBacklog(context.backlogs, this, queue, session == null ? null : session.key.source());
     }
 
     /// Those of its session, which may get another route.
-    DirectorSelector directors() {
+    @Override
+    public DirectorSelector directors() {
         return session == null ? firstDirectors : session.directors();
     }
 
-    /// Null while it has no Director.
-    @Nullable
-    EndpointHealth endpoint() {
+    @Override
+    public @Nullable EndpointHealth endpoint() {
         return socket == null || !socket.isOpen() ? null : socket.endpoint();
     }
 
@@ -86,10 +75,6 @@ final class DatagramForwarder implements QueueBacklog.Sender {
         return !queue.isEmpty();
     }
 
-    boolean hasWaited() {
-        return waited;
-    }
-
     @Override
     public boolean isWritable() {
         return socket != null && socket.isWritable();
@@ -99,142 +84,51 @@ final class DatagramForwarder implements QueueBacklog.Sender {
         return socket != null && socket.isOpen() && socket.awaitsReply();
     }
 
-    /// Adds a datagram, whose `length` bytes the caller must write to the result; null if there is no room.
-    @Nullable
-    ByteBuf append(int length, DatagramSession from) {
-        if (hasQueued() && (isWritable() ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
-            flush();
+    @Override
+    public boolean offer(ByteBuf datagram, int length, DatagramSource source, DatagramSink.Content content) {
+        var out = backlog.append(length, source);
+        if (out != null) {
+            content.write(datagram, out);
         }
-        // With a spool each queue takes one datagram, as the queues that fill the room are spooled after this round.
-        if (!hasRoom(length)
-                && (spill == null || hasQueued() || !spill.queue(directors()).hasRoom(context.closing))
-                && (isBehindSpool() || !connect())) {
-            if (spill != null) {
-                spill.queue(directors()).countDropped(1);
-            }
-            return null;
-        }
-        if (queue.isEmpty()) {
-            waitingSinceNanos = context.nowNanos;
-        }
-        if (!listedAsUnflushed) {
-            listedAsUnflushed = true;
-            context.unflushed.add(this);
-        }
-        context.addQueuedBytes((long) length + DatagramQueue.OVERHEAD_BYTES);
-        if (spill != null) {
-            spill.onAppended(from.key);
-        }
-        if (waited) {
-            context.backlog.onAppended();
-        }
-        return queue.append(length);
+        return out != null;
     }
 
-    /// The limits hold only for datagrams that have to wait, so a Director that is stuck costs the others nothing.
-    private boolean hasRoom(int length) {
-        int limit = context.settings.queueBytes();
-        return queue.usedBytes() + length <= limit / QUEUE_SHARE
-                && context.queuedBytes + length <= context.queuedBytesMax();
-    }
-
-    /// Why datagrams have to wait.
-    RejectionCause waitCause() {
+    @Override
+    public RejectionCause waitCause() {
         if (openFailure != null) {
             return RejectionCause.DIRECTOR_CONNECT_FAILED;
         }
         return endpoint() == null ? directors().noDirectorCause() : RejectionCause.OVERLOADED;
     }
 
-    void onEndOfRound() {
-        listedAsUnflushed = false;
-        flush();
-    }
-
-    /// Sends as much as possible, and spools what should not wait.
     @Override
-    public void flush() {
-        if (spill != null && templates != null && session != null) {
-            templates.adopt(spill.queue(directors()).replayedTemplates, session.key);
-        }
-        if (!isBehindSpool()) {
-            sendQueued();
-        }
-        waited |= hasQueued() && endpoint() == null && !context.hasSpool();
-        if (context.isCopy && hasQueued() && DatagramTargets.isTargetDown(directors())) {
-            // They would overflow the receive buffer of the first Director that returns, and be lost uncounted.
-            drop(queue.size(), waitCause(), openFailure);
-        }
-        if (openFailure != null && context.hasSpool() && hasQueued() && hasForeignIpVersion()) {
-            // They would hold up the spool for ever.
-            drop(queue.size(), waitCause(), openFailure);
-        }
-        if (spill != null
-                && hasQueued()
-                && (context.closing
-                        || context.queuedBytes >= context.queuedBytesMax() / SPILL_SHARE
-                        || !spill.mayWait(directors(), context.nowNanos - waitingSinceNanos))) {
-            spill(false);
-        }
+    public boolean isUnroutable() {
+        return openFailure != null
+                && session != null
+                && DatagramTargets.hasForeignIpVersion(session.transparentAddress(), directors());
     }
 
-    /// Flushes without regard to the pace.
-    void flushAtOnce() {
-        endPace();
-        flush();
+    @Override
+    public boolean hasDependants() {
+        return exporter != null && exporter.hasDependentSessions();
     }
 
-    private void endPace() {
-        if (waited) {
-            waited = false;
-            context.backlog.remove(this);
-        }
-    }
-
-    private boolean hasForeignIpVersion() {
-        return session != null && DatagramTargets.hasForeignIpVersion(session.transparentAddress(), directors());
-    }
-
-    private boolean isBehindSpool() {
-        return spill != null && spill.messagesAhead(directors()) > 0;
-    }
-
-    /// Moves its datagrams to the spool, if there is one.
-    ///
-    /// @param last whether they would be lost otherwise, so that the spool's size does not count
-    void spill(boolean last) {
-        if (spill == null) {
-            return;
-        }
-        context.countReceived();
-        var spool = spill.queue(directors());
-        while (hasQueued() && (last ? spool.isWritable() : spool.hasRoom(context.closing))) {
-            leave();
-            context.sent.spoolUnread();
-            var batch = spill.copyFirst(queue.size(), false, context.nowNanos - waitingSinceNanos);
-            spool.append(batch, neededTemplates(), () -> {});
-            remove(batch.messages());
-        }
-    }
-
-    private List<SpoolBatch> neededTemplates() {
+    @Override
+    public List<SpoolBatch> neededTemplates() {
+        adoptTemplates();
         return exporter == null || session == null ? List.of() : exporter.templatesFor(session);
     }
 
-    private void sendQueued() {
-        for (int attempt = 0; attempt < ATTEMPTS_MAX && hasQueued() && connect(); attempt++) {
-            var current = socket;
-            if (current != null && sendTemplates(current)) {
-                send(current);
-                if (current.isWritable()) {
-                    return;
-                }
-            }
+    private void adoptTemplates() {
+        if (session != null) {
+            session.adoptTemplates();
         }
     }
 
-    /// @return whether its datagrams may follow now
-    private boolean sendTemplates(DirectorSocket to) {
+    @Override
+    public boolean sendTemplates() {
+        adoptTemplates();
+        var to = Objects.requireNonNull(socket);
         return exporter == null || templates == null || exporter.sendTemplates(to) && templates.send(to, queue);
     }
 
@@ -251,83 +145,49 @@ final class DatagramForwarder implements QueueBacklog.Sender {
 
     /// Sends what has waited for a Director if there are options among it, which the exporter's other sessions need.
     void sendWaitingOptionsBeside(DirectorSocket other) {
-        if (templates != null
-                && !isBehindSpool()
-                && templates.findsOptions(queue)
-                && replayBeside(other)
-                && socket != null) {
-            send(socket);
+        if (templates != null && !backlog.isBehind() && templates.findsOptions(queue) && replayBeside(other)) {
+            backlog.send();
         }
     }
 
-    private void send(DirectorSocket current) {
-        while (hasQueued() && current.isWritable()) {
-            boolean paced = waited && (exporter == null || !exporter.hasDependentSessions());
-            int sendable = paced ? context.backlog.allowance(this, !hasRoom(0)) : queue.size();
-            if (sendable == 0) {
-                context.backlog.add(this, queue.size(), context.nowNanos - waitingSinceNanos);
-                waitingSinceNanos = context.nowNanos;
-                return;
-            }
-            int sent = current.write(queue, sendable);
-            if (sent == DirectorSocket.REJECTED && context.hasSpool()) {
-                // Its size was checked, so the cause may pass: a firewall, a route or a lack of memory.
-                current.close(false);
-                openFailure = NOT_SENT;
-            } else if (sent == DirectorSocket.REJECTED) {
-                drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, NOT_SENT);
-            } else if (sent > 0) {
-                context.backlog.onSent(this, sent);
-                current.onSent(sent);
-                context.countReceived();
-                context.accounting(directors()).move(Place.MEMORY, Place.DIRECTOR, sent);
-                context.count(directors(), Outcome.RELAYED, context.replays ? 0 : sent);
-                waitingSinceNanos = context.nowNanos;
-                removeSent(sent, current.endpoint());
-            }
+    @Override
+    public int write(DatagramQueue datagrams, int countMax) {
+        var current = Objects.requireNonNull(socket);
+        int sent = current.write(datagrams, countMax);
+        if (sent > 0) {
+            current.onSent(sent);
         }
+        return sent;
     }
 
-    /// @return whether it has a writable socket to a Director that may be selected
-    private boolean connect() {
+    @Override
+    public void suspend() {
+        Objects.requireNonNull(socket).close(false);
+        openFailure = NOT_SENT;
+    }
+
+    @Override
+    public void connect(Predicate<EndpointHealth> allowed) {
+        if (openFailure != null) {
+            return;
+        }
         var directors = directors();
-        if (socket != null
-                && !(socket.isOpen() && directors.isSelectable(socket.endpoint()) && !isShunned(socket.endpoint()))) {
-            leave();
-        }
-        if (socket == null && wouldOvertake()) {
-            return false;
-        }
-        if (socket == null && openFailure == null) {
-            var target = target();
-            var endpoint = target != null && directors.isSelectable(target) ? target : pick(directors);
-            preferred = null;
-            if (endpoint != null && !isShunned(endpoint)) {
-                if (exporter != null && !endpoint.equals(target)) {
-                    exporter.moveTo(endpoint);
-                }
-                open(endpoint);
+        var target = target();
+        var endpoint = target != null && directors.isSelectable(target) ? target : pick(directors);
+        preferred = null;
+        if (endpoint != null && allowed.test(endpoint)) {
+            if (exporter != null && !endpoint.equals(target)) {
+                exporter.moveTo(endpoint);
             }
+            open(endpoint);
         }
-        return isWritable();
-    }
-
-    /// A silent Director is selected if no other answers, but a spool is safer.
-    private boolean isShunned(EndpointHealth endpoint) {
-        return context.hasSpool() && DirectorSocket.hasFailed(endpoint);
-    }
-
-    /// Whether datagrams that a failed Director has got must be sent again first.
-    private boolean wouldOvertake() {
-        context.sent.spoolUnread();
-        return context.replays ? context.failed != null : isBehindSpool();
     }
 
     private @Nullable EndpointHealth pick(DirectorSelector directors) {
         if (session == null || !session.hasTemplates()) {
             return session == null ? directors.pick(Set.of()) : directors.pickFor(session.key.source());
         }
-        long ageNanos = context.nowNanos - session.startNanos;
+        long ageNanos = context.loop.nowNanos() - session.startNanos;
         return DatagramTargets.pickExporter(session.key.source(), ageNanos, context.settings.queueTimeout(), directors);
     }
 
@@ -362,10 +222,13 @@ final class DatagramForwarder implements QueueBacklog.Sender {
         }
     }
 
-    private void leave() {
-        retire();
-        if (exporter != null) {
-            exporter.leave();
+    @Override
+    public void leave() {
+        if (socket != null) {
+            retire();
+            if (exporter != null) {
+                exporter.leave();
+            }
         }
     }
 
@@ -382,9 +245,7 @@ final class DatagramForwarder implements QueueBacklog.Sender {
 
     /// Leaves a Director that is not among `selectable`, tries again to send, and drops what has waited too long.
     void check(List<EndpointHealth> selectable) {
-        if (socket != null) {
-            socket.tick();
-        }
+        adoptTemplates();
         if (socket != null && !selectable.contains(socket.endpoint())) {
             leave();
         }
@@ -392,26 +253,10 @@ final class DatagramForwarder implements QueueBacklog.Sender {
             moveTo(socket.endpoint());
         }
         openFailure = null;
-        flush();
-        boolean expires = !context.hasSpool() || context.closing;
-        if (expires
-                && hasQueued()
-                && context.nowNanos - waitingSinceNanos
-                        >= context.settings.queueTimeout().toNanos()) {
-            drop(queue.size(), waitCause(), openFailure);
-        }
-        queue.trim();
+        backlog.runPeriodicTasks();
     }
 
-    /// @param datagrams how many the Director may not have read
-    void onDirectorFailed(DirectorSocket failed, long datagrams) {
-        context.failed = failed.endpoint();
-        context.sent.onFailed(failed.endpoint());
-        context.count(directors(), Outcome.POSSIBLY_LOST, datagrams);
-
-        if (session != null) {
-            session.countLost(datagrams);
-        }
+    void onDirectorFailed(DirectorSocket failed) {
         if (exporter != null && templates != null) {
             templates.onFailed(failed);
             exporter.requestReplay();
@@ -425,16 +270,8 @@ final class DatagramForwarder implements QueueBacklog.Sender {
 
     /// Sends what only the pace has held back, spools the rest or drops it for `cause`, and closes its socket.
     void close(RejectionCause cause) {
-        if (waited && endpoint() != null) {
-            flushAtOnce();
-        }
-        spill(cause == RejectionCause.SHUTTING_DOWN);
-        if (context.replays) {
-            remove(queue.size());
-        }
-        if (hasQueued()) {
-            drop(queue.size(), cause, openFailure);
-        }
+        closeCause = cause;
+        backlog.close(cause);
         if (socket != null) {
             socket.close(false);
             socket = null;
@@ -457,44 +294,37 @@ final class DatagramForwarder implements QueueBacklog.Sender {
         }
     }
 
-    private void drop(int count, RejectionCause cause, @Nullable String detail) {
-        remove(count);
+    @Override
+    public void onDropped(int datagrams) {
+        logDrop(datagrams, closeCause == null ? waitCause() : closeCause, openFailure);
+    }
+
+    @Override
+    public void onRejected() {
+        logDrop(1, RejectionCause.DIRECTOR_CONNECT_FAILED, NOT_SENT);
+    }
+
+    private void logDrop(int count, RejectionCause cause, @Nullable String detail) {
         IpAddress source = null;
         if (session != null) {
             session.countLost(count);
             session.repeatTemplates();
             source = session.key.source();
         }
-        context.drop(directors(), source, cause, count, detail);
+        context.callbacks.onDropped(new DatagramDrop(directors().routed(), source, cause, count, detail));
     }
 
-    private void removeSent(int count, EndpointHealth endpoint) {
-        int rest = count;
-        while (spill != null && rest > 0) {
-            var batch = spill.copyFirst(rest, true, 0);
-            context.sent
-                    .to(endpoint, spill.queue(directors()), directors())
-                    .add(spill.firstSender(), batch, neededTemplates());
-            remove(batch.messages());
-            rest -= batch.messages();
+    @Override
+    public void onPossiblyLost(long datagrams) {
+        if (session != null) {
+            session.countLost(datagrams);
         }
-        remove(rest);
     }
 
-    private void remove(int count) {
-        int before = queue.usedBytes();
-        for (int i = 0; i < count; i++) {
-            if (templates != null) {
-                templates.learnFromFirst(queue);
-            }
-            queue.removeFirst();
+    @Override
+    public void onRemoving(DatagramQueue datagrams) {
+        if (templates != null) {
+            templates.learnFromFirst(datagrams);
         }
-        if (spill != null) {
-            spill.onRemoved(count);
-        }
-        if (queue.isEmpty()) {
-            endPace();
-        }
-        context.addQueuedBytes((long) queue.usedBytes() - before);
     }
 }

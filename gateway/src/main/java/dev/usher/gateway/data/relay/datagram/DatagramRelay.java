@@ -4,9 +4,10 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
-import dev.usher.gateway.data.relay.device.QueueReplay;
-import dev.usher.gateway.data.relay.device.SpoolReader;
+import dev.usher.gateway.data.delivery.DatagramReplay;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.Replay;
+import dev.usher.gateway.data.delivery.SpoolReader;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -14,7 +15,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,15 +32,15 @@ public final class DatagramRelay {
     private final DatagramRelayContext context;
 
     private final SessionTable sessions;
-    private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
+    private final Map<DirectorSelector, SharedSinks> shared = new LinkedHashMap<>();
     private final FlowProtocol flow;
     private final boolean hasSessions;
+    private final boolean hasSockets;
     private final boolean portMatters;
 
     /// Null until the start, and for a copy.
     private @Nullable ListeningSocket listener;
 
-    private boolean finishing;
     private long lastRebalanceNanos;
 
     public DatagramRelay(DatagramRelayContext context) {
@@ -48,8 +49,9 @@ public final class DatagramRelay {
 
         this.flow = context.settings.flows().protocol();
         this.hasSessions = context.settings.session() != SessionMode.NONE;
+        this.hasSockets = hasSessions && context.settings.syslog() == null;
         this.portMatters = hasSessions || context.settings.sourceAddress() == SourceAddressMode.PROXY_V2;
-        this.lastRebalanceNanos = context.ticker.nanos();
+        this.lastRebalanceNanos = context.loop.ticker.nanos();
     }
 
     public void start() throws IOException {
@@ -57,8 +59,12 @@ public final class DatagramRelay {
         listener.start();
     }
 
-    public QueueReplay newReplay(SpoolReader reader, ReplayFiles files) {
-        return new DatagramReplay(context, reader, files);
+    /// One that sends by UDP.
+    public Replay newReplay(SpoolReader reader, ReplayFiles files) {
+        return new DatagramReplay(
+                reader,
+                context.backlogs,
+                backlogs -> new ReplaySessions(context.forReplay(backlogs), files, reader.queue));
     }
 
     private int readRound() {
@@ -79,17 +85,13 @@ public final class DatagramRelay {
     ///
     /// @param templates those with which a new session begins
     public void relayCopy(int index, @Nullable Supplier<SpoolBatch> templates) {
-        if (context.unflushed.isEmpty()) {
-            context.nowNanos = context.ticker.nanos();
-        }
+
         onDatagram(index, templates);
     }
 
     /// Counts and sends the datagrams since the last call.
     public void endRound() {
-        context.countReceived();
-        context.unflushed.forEach(DatagramForwarder::onEndOfRound);
-        context.unflushed.clear();
+        context.backlogs.endRound();
     }
 
     private void onDatagram(int index, @Nullable Supplier<SpoolBatch> templates) {
@@ -123,7 +125,7 @@ public final class DatagramRelay {
         }
         var limit = sessions.reserve(key);
         if (limit == null) {
-            var session = new DatagramSession(context, key, hasSessions);
+            var session = new DatagramSession(context, key, hasSockets);
             sessions.add(session);
             if (templates != null && session.templates != null && session.templates.restore(templates.get())) {
                 session.repeatTemplates();
@@ -141,27 +143,33 @@ public final class DatagramRelay {
     }
 
     private void relay(DatagramSession session, ByteBuf datagram, int index) {
-        if (session.relay(
-                datagram, session.forwarder == null ? sharedOf(session).next() : session.forwarder)) {
+        if (session.relay(datagram, session.forwarder == null ? sharedSinkOf(session) : session.forwarder)) {
             session.offerCopy(index);
         }
     }
 
-    private SharedForwarders sharedOf(DatagramSession session) {
-        var forwarders = shared.get(session.directors());
-        return forwarders != null
-                ? forwarders
-                : shared.computeIfAbsent(session.directors(), directors -> new SharedForwarders(context, directors));
+    private DatagramSink sharedSinkOf(DatagramSession session) {
+        var sinks = shared.get(session.directors());
+        return (sinks == null ? addSinks(session.directors()) : sinks).sinkFor(session.key.source());
     }
 
-    private Stream<DatagramForwarder> allShared() {
-        return shared.values().stream().flatMap(forwarders -> forwarders.all().stream());
+    private SharedSinks addSinks(DirectorSelector directors) {
+        var syslog = context.settings.syslog();
+        SharedSinks sinks = syslog == null
+                ? new SharedForwarders(context, directors)
+                : new TcpDatagramSink(context.backlogs, syslog, context.callbacks.upstream(directors));
+        shared.put(directors, sinks);
+        return sinks;
+    }
+
+    private void closeSinks(RejectionCause cause) {
+        shared.values().forEach(each -> each.close(cause));
+        shared.clear();
     }
 
     private void relayWithoutSession(SessionKey key, ByteBuf datagram, int index) {
         var once = new DatagramSession(context, key, false);
-        var forwarders = sharedOf(once);
-        if (once.relay(datagram, hasSessions ? forwarders.of(key.source().hashCode()) : forwarders.next())) {
+        if (once.relay(datagram, sharedSinkOf(once))) {
             once.offerCopy(index);
         }
         once.end(null);
@@ -170,35 +178,37 @@ public final class DatagramRelay {
 
     /// Leaves Directors that may no longer be selected, sends what waits, and ends what has timed out.
     public void check() {
-        context.handle(() -> {
+        context.loop.handle(() -> {
             checkRoutes();
             context.checkRetiring();
-            if (finishing && inFlight() == 0) {
-                shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));
-                context.sent.release();
+            if (context.backlogs.isClosing() && inFlight() == 0) {
+                closeSinks(RejectionCause.SHUTTING_DOWN);
+                context.backlogs.unread.recallUnlessHealthy();
                 context.socket.close();
             }
         });
     }
 
     private Map<DirectorSelector, List<DatagramSession>> sessionsByRoute() {
-        return sessions.all().stream().collect(Collectors.groupingBy(DatagramSession::directors));
+        return sessions.all().stream()
+                .collect(Collectors.groupingBy(DatagramSession::directors, LinkedHashMap::new, Collectors.toList()));
     }
 
     private void checkRoutes() {
         var byRoute = sessionsByRoute();
         shared.entrySet()
-                .removeIf(each -> !byRoute.containsKey(each.getKey())
-                        && each.getValue().all().isEmpty());
-        context.updateUnreadWindow(byRoute.keySet());
+                .removeIf(each ->
+                        !byRoute.containsKey(each.getKey()) && each.getValue().isUnused());
         byRoute.forEach((directors, routed) -> checkSessions(routed, directors.selectable()));
         sessions.makeRoom();
-        shared.forEach((directors, forwarders) -> forwarders.check(directors.selectable()));
+        shared.values().forEach(SharedSinks::check);
         rebalance();
     }
 
     private void checkSessions(List<DatagramSession> routed, List<EndpointHealth> selectable) {
-        long idleNanos = finishing ? 0 : context.listener.timeouts().idle().toNanos();
+        long idleNanos = context.backlogs.isClosing()
+                ? 0
+                : context.listener.timeouts().idle().toNanos();
         for (var session : routed) {
             if (session.forwarder != null) {
                 session.forwarder.check(selectable);
@@ -211,8 +221,8 @@ public final class DatagramRelay {
 
     private void rebalance() {
         if (context.settings.session() == SessionMode.SOURCE
-                && context.nowNanos - lastRebalanceNanos >= REBALANCE_NANOS) {
-            lastRebalanceNanos = context.nowNanos;
+                && context.loop.nowNanos() - lastRebalanceNanos >= REBALANCE_NANOS) {
+            lastRebalanceNanos = context.loop.nowNanos();
             sessionsByRoute().forEach((directors, routed) -> {
                 if (directors.routed().cluster().rebalance().automatic()) {
                     SessionRebalancer.step(routed, directors.selectable(), directors);
@@ -223,7 +233,7 @@ public final class DatagramRelay {
 
     /// Ends the sessions of sources that may no longer send, gives the others their routes, then does as [#check].
     public void reauthorise() {
-        context.handle(() -> {
+        context.loop.handle(() -> {
             for (var session : sessions.all()) {
                 var denied = context.callbacks.authorise(session.key.source());
                 if (denied != null) {
@@ -241,10 +251,12 @@ public final class DatagramRelay {
     ///
     /// @return how many sockets that were
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
-        context.nowNanos = context.ticker.nanos();
-        int count = 0;
+        context.loop.beginEvent();
+        int count = shared.values().stream()
+                .mapToInt(each -> each.cut(director, cause))
+                .sum();
         var own = sessions.all().stream().map(session -> session.forwarder).filter(Objects::nonNull);
-        for (var forwarder : Stream.concat(own, allShared()).toList()) {
+        for (var forwarder : own.toList()) {
             count += forwarder.cut(director, cause.directorFailed()) ? 1 : 0;
         }
         for (var retiring : context.retiring) {
@@ -259,10 +271,9 @@ public final class DatagramRelay {
 
     /// Relays what the kernel has received, and reads no more. Closes the socket once all is sent and answered.
     public void finish() {
-        finishing = true;
-        context.closing = true;
+        context.backlogs.onClosing();
         if (listener != null) {
-            context.handle(listener::stopReading);
+            context.loop.handle(listener::stopReading);
         }
         if (!context.relaysReplies()) {
             context.socket.close();
@@ -275,7 +286,7 @@ public final class DatagramRelay {
     /// @return how many sessions had not finished
     public int cutAll(RejectionCause cause) {
         int unfinished = inFlight();
-        finishing = true;
+        context.backlogs.onClosing();
         endSessions(cause);
         context.socket.close();
         return unfinished;
@@ -283,12 +294,12 @@ public final class DatagramRelay {
 
     /// Ends all sessions and drops what waits, but leaves the listening socket open.
     public void endSessions(RejectionCause cause) {
-        context.nowNanos = context.ticker.nanos();
+        context.loop.beginEvent();
         sessions.all().forEach(session -> sessions.end(session, cause));
-        shared.values().forEach(each -> each.close(cause));
+        closeSinks(cause);
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
-        context.sent.release();
+        context.backlogs.unread.close();
     }
 
     /// What the open sessions have relayed so far.
@@ -300,7 +311,12 @@ public final class DatagramRelay {
 
     /// How many sessions, shared queues and sockets with awaited replies a shutdown has to wait for.
     public int inFlight() {
-        long queues = allShared().filter(DatagramForwarder::hasQueued).count();
-        return sessions.size() + (int) queues + context.retiring.size();
+        int queues = shared.values().stream().mapToInt(SharedSinks::inFlight).sum();
+        return sessions.size() + queues + context.retiring.size();
+    }
+
+    /// Whether it has finished, and no datagram is in doubt that a failure could still bring back.
+    public boolean hasEnded() {
+        return context.backlogs.isClosing() && inFlight() == 0 && context.backlogs.unread.messages() == 0;
     }
 }

@@ -4,11 +4,14 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.data.delivery.DatagramSource;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.RouteQueue;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
@@ -18,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /// An authorised source: adds its address to its datagrams, counts them, and relays replies. *Confined to one event
 /// loop.*
-final class DatagramSession {
+final class DatagramSession implements DatagramSink.Content {
 
     private static final int OPTIONS_IDLE_FACTOR = 3;
     private static final byte[] NO_PREFIX = {};
 
     final SessionKey key;
     final long startNanos;
-    /// Null if its datagrams go by [SharedForwarders].
+    /// Null if its datagrams go by [SharedSinks].
     final @Nullable DatagramForwarder forwarder;
     /// Null without `flow`.
     final @Nullable FlowExporter exporter;
@@ -39,7 +42,12 @@ final class DatagramSession {
     private final DatagramRelayContext context;
     private final DeviceAccount account;
     private final byte[] prefix;
+    private final DatagramSource source;
     private final @Nullable SyslogOriginInserter origin;
+
+    /// Where a replay leaves the templates that an earlier process has spooled; null if there can be none.
+    private @Nullable RouteQueue replayed;
+
     private DirectorSelector directors;
     private @Nullable DirectorName director;
     private boolean established;
@@ -57,27 +65,30 @@ final class DatagramSession {
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
         this(context, key, ownSocket, context.callbacks.directors());
         this.copy = context.callbacks.copy();
+        var spool = context.callbacks.spool();
+        this.replayed = spool == null || templates == null ? null : new RouteQueue(spool);
     }
 
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket, DirectorSelector directors) {
         this.context = context;
         this.key = key;
         this.directors = directors;
-        this.startNanos = context.nowNanos;
-        this.lastNanos = context.nowNanos;
+        this.startNanos = context.loop.nowNanos();
+        this.lastNanos = context.loop.nowNanos();
         var mode = context.settings.sourceAddress();
         this.prefix = mode == SourceAddressMode.PROXY_V2
                 ? ProxyHeaderWriter.forDatagram(
                         source(key), new InetSocketAddress(key.destination().toInetAddress(), context.port))
                 : NO_PREFIX;
+        this.source = new DatagramSource(key.toOrigin(context.port), prefix.length, false);
         this.origin = mode == SourceAddressMode.SYSLOG_HEADER
-                ? new SyslogOriginInserter(key.source(), context.ticker::epochMillis)
+                ? new SyslogOriginInserter(key.source(), context.loop.ticker::epochMillis)
                 : null;
         this.exporter = context.settings.flows().protocol() == FlowProtocol.NONE
                 ? null
                 : context.exporters.computeIfAbsent(key.source(), _ -> new FlowExporter(context));
         this.templates = exporter != null && FlowHeader.hasTemplates(key.domain())
-                ? new TemplateReplay(context, prefix, key.source(), exporter.joinDomain(key.domain()))
+                ? new TemplateReplay(context, prefix, source, exporter.joinDomain(key.domain()))
                 : null;
         this.account = context.callbacks.acquireAccount(key.source());
         this.forwarder = ownSocket ? new DatagramForwarder(context, this, directors) : null;
@@ -103,18 +114,18 @@ final class DatagramSession {
     /// Queues a datagram of the Device at `target`.
     ///
     /// @return whether to copy it: above a rate only for new templates, which the copy's later data needs
-    boolean relay(ByteBuf datagram, DatagramForwarder target) {
+    boolean relay(ByteBuf datagram, DatagramSink target) {
         if (exporter != null) {
             exporter.onDatagram(this);
         }
         int start = datagram.readerIndex();
         int length = datagram.readableBytes();
         if (!hasUncounted()) {
-            context.uncounted.add(this::count);
+            context.backlogs.countLater(this::count);
         }
         uncountedDatagrams++;
         uncountedBytes += length;
-        var exceeded = context.callbacks.checkRate(key.source(), length, context.nowNanos);
+        var exceeded = context.callbacks.checkRate(key.source(), length, context.loop.nowNanos());
         if (exceeded != null) {
             return drop(datagram, RejectionCause.RATE_LIMITED, exceeded);
         }
@@ -123,18 +134,29 @@ final class DatagramSession {
             drop(datagram, RejectionCause.BODY_TOO_LARGE, tooLarge(total));
             return true;
         }
-        var out = target.append(total, this);
-        if (out == null) {
+        if (!target.offer(datagram, total, source, this)) {
             drop(
                     datagram,
                     target.waitCause(),
-                    context.hasSpool() ? "the spool has no room" : "limits.queue_size is reached");
-        } else if (origin == null) {
-            out.writeBytes(prefix).writeBytes(datagram, start, length);
-        } else {
-            origin.write(datagram, start, length, out);
+                    context.settings.spool() == null ? "limits.queue_size is reached" : "the spool has no room");
         }
         return true;
+    }
+
+    @Override
+    public void write(ByteBuf datagram, ByteBuf out) {
+        if (origin == null) {
+            out.writeBytes(prefix).writeBytes(datagram, datagram.readerIndex(), datagram.readableBytes());
+        } else {
+            origin.write(datagram, datagram.readerIndex(), datagram.readableBytes(), out);
+        }
+    }
+
+    /// Takes the templates that a replay has read for it, if there are any.
+    void adoptTemplates() {
+        if (replayed != null && templates != null) {
+            templates.adopt(replayed.of(directors).replayedTemplates, key);
+        }
     }
 
     /// Offers the datagram at `index` of the reader to its copy, if it has one.
@@ -156,9 +178,13 @@ final class DatagramSession {
         return total > DatagramWriter.DATAGRAM_BYTES_MAX ? tooLarge(total) : null;
     }
 
+    DatagramSource sourceOf(SpoolBatch batch) {
+        return new DatagramSource(batch.origin(), prefix.length, batch.sentBefore());
+    }
+
     /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.
-    boolean replay(ByteBuf in, int start, int length, DatagramForwarder target) {
-        var out = target.append(prefix.length + length, this);
+    boolean replay(ByteBuf in, int start, int length, DatagramSource from, DatagramForwarder target) {
+        var out = target.backlog.append(prefix.length + length, from);
         if (out != null) {
             out.writeBytes(prefix).writeBytes(in, start, length);
         }
@@ -177,9 +203,15 @@ final class DatagramSession {
                 repeatTemplates();
             }
         }
-        countLost(1);
-        context.drop(directors, key.source(), cause, 1, detail);
+        reportDropped(cause, detail);
         return changed;
+    }
+
+    /// Counts and logs one datagram that was never queued.
+    void reportDropped(RejectionCause cause, String detail) {
+        countLost(1);
+        context.backlogs.countDropped(directors, 1);
+        context.callbacks.onDropped(new DatagramDrop(directors.routed(), key.source(), cause, 1, detail));
     }
 
     void countLost(long count) {
@@ -193,14 +225,14 @@ final class DatagramSession {
     /// Adds what was relayed since the last call to the metrics and the Device's account.
     private void count() {
         if (hasUncounted()) {
-            account.add(uncountedBytes, uncountedDatagrams, context.nowNanos);
-            context.count(directors, Outcome.RECEIVED, uncountedDatagrams);
-            context.messages.bytesIn.add(uncountedBytes);
+            account.add(uncountedBytes, uncountedDatagrams, context.loop.nowNanos());
+            context.backlogs.accounting(directors).count(Outcome.RECEIVED, uncountedDatagrams);
+            context.backlogs.messages.bytesIn.add(uncountedBytes);
             datagrams += uncountedDatagrams;
             bytesIn += uncountedBytes;
             uncountedDatagrams = 0;
             uncountedBytes = 0;
-            lastNanos = context.nowNanos;
+            lastNanos = context.loop.nowNanos();
         }
     }
 
@@ -229,8 +261,8 @@ final class DatagramSession {
     /// may have restarted without them.
     long idleNanos() {
         return exporter != null && templates != null && templates.cache.hasOptionsTemplates() && !optionsSuperseded
-                ? Math.max(exporter.idleNanos(), (context.nowNanos - lastNanos) / OPTIONS_IDLE_FACTOR)
-                : context.nowNanos - lastNanos;
+                ? Math.max(exporter.idleNanos(), (context.loop.nowNanos() - lastNanos) / OPTIONS_IDLE_FACTOR)
+                : context.loop.nowNanos() - lastNanos;
     }
 
     /// The address to send from; null for one of this machine.
@@ -269,9 +301,9 @@ final class DatagramSession {
         if (!context.socket.isOpen() || !context.writer.reply(context.socket, key, datagram)) {
             return false;
         }
-        lastNanos = context.nowNanos;
+        lastNanos = context.loop.nowNanos();
         bytesOut += datagram.readableBytes();
-        context.messages.bytesOut.add(datagram.readableBytes());
+        context.backlogs.messages.bytesOut.add(datagram.readableBytes());
         return true;
     }
 
@@ -283,9 +315,7 @@ final class DatagramSession {
         if (forwarder != null) {
             forwarder.close(cause == null ? RejectionCause.IDLE_TIMEOUT : cause);
         }
-        if (forwarder != null && !context.replays) {
-            context.callbacks.onSessionEnded(summary(cause));
-        }
+
         if (templates != null) {
             templates.cache.clear();
         }
@@ -299,7 +329,7 @@ final class DatagramSession {
         return new SessionSummary(
                 directors.routed(),
                 key.source(),
-                context.nowNanos - startNanos,
+                context.loop.nowNanos() - startNanos,
                 director,
                 datagrams,
                 lostDatagrams,

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -31,9 +31,5 @@ final class DatagramTargets {
                         .map(each -> HostLookup.of(each.address().host()).address())
                         .allMatch(address -> address != null
                                 && address instanceof Inet6Address != device.getAddress() instanceof Inet6Address);
-    }
-
-    static boolean isTargetDown(DirectorSelector directors) {
-        return directors.selectable().isEmpty() && !directors.hasUnchecked();
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.data.delivery.DatagramQueue;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 
@@ -19,11 +20,6 @@ final class DatagramWriter {
     private final MessageVector vector = new MessageVector(BATCH, PAYLOAD_BYTES);
     private final ByteBuffer networkOrder = vector.fields.duplicate();
     private final int[] datagramsOfMessage = new int[BATCH];
-
-    /// Changes the copy of a datagram that goes to the kernel, so that the queue keeps it as it was received.
-    interface Rewriter {
-        void rewrite(ByteBuffer copy, int start);
-    }
 
     /// Sends the first datagrams of `queue` to the peer of `socket`; they stay in the queue.
     ///

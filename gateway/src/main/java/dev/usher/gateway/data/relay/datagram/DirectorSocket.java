@@ -1,24 +1,21 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.address.HostLookup;
-import dev.usher.gateway.data.relay.device.RecentMessages;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.delivery.DatagramOutlet;
+import dev.usher.gateway.data.delivery.DatagramQueue;
+import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A socket that is connected to one Director, and counts as in flight there. *Confined to one event loop.*
 final class DirectorSocket {
-    /// The result of [#write] for a datagram that the kernel does not take although it has room.
-    static final int REJECTED = -1;
 
-    /// How long a drain gives a Director to read the last datagrams.
-    private static final long READ_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long READ_NANOS = Receipt.LAST_READ.toNanos();
 
     private final DatagramRelayContext context;
     private final DatagramForwarder owner;
@@ -26,8 +23,6 @@ final class DirectorSocket {
     private final InFlightSlot slot;
     private final HostLookup host;
     private final InetAddress address;
-    /// Empty with a spool, which sends such datagrams again.
-    private final RecentMessages recent;
     private final long openedNanos;
     private boolean segmented;
     private boolean blocked;
@@ -47,21 +42,18 @@ final class DirectorSocket {
         this.owner = owner;
         this.host = host;
         this.address = Objects.requireNonNull(host.address());
-        this.recent = new RecentMessages(context.nowNanos);
-        this.openedNanos = context.nowNanos;
+        this.openedNanos = context.loop.nowNanos();
         var director = new InetSocketAddress(address, endpoint.address().port());
-        this.socket = context.socket instanceof PortableUdpSocket
-                ? PortableUdpSocket.connectTo(director)
-                : EpollUdpSocket.connectTo(director, device);
+        this.socket = context.socket.openTo(director, device);
         try {
-            socket.register(context.eventLoop, () -> context.handle(this::onReady));
+            socket.register(context.eventLoop, () -> context.loop.handle(this::onReady));
         } catch (IOException failure) {
             socket.close();
             throw failure;
         }
         this.segmented = socket.supportsSegments();
         this.slot = InFlightSlot.acquireIdle(endpoint);
-        this.lastWriteNanos = context.nowNanos - READ_NANOS;
+        this.lastWriteNanos = context.loop.nowNanos() - READ_NANOS;
     }
 
     EndpointHealth endpoint() {
@@ -83,7 +75,7 @@ final class DirectorSocket {
 
     /// Sends up to `countMax` of the first datagrams of `queue`, which stay there.
     ///
-    /// @return how many; 0 if the socket is no longer writable; or [#REJECTED]
+    /// @return how many; 0 if the socket is no longer writable; or [DatagramOutlet#REJECTED]
     int write(DatagramQueue queue, int countMax) {
         int result = context.writer.write(socket, queue, countMax, segmented);
         if (isOtherError(result)) {
@@ -101,7 +93,7 @@ final class DirectorSocket {
         } else if (isUnreachable(result)) {
             onUnreachable(result);
         }
-        return isOtherError(result) ? REJECTED : Math.max(0, result);
+        return isOtherError(result) ? DatagramOutlet.REJECTED : Math.max(0, result);
     }
 
     /// Notes that datagrams of Devices were sent.
@@ -110,33 +102,24 @@ final class DirectorSocket {
         if (context.relaysReplies()) {
             awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
         }
-        if (context.replays) {
-            context.replayed.merge(endpoint(), (long) datagrams, Long::sum);
-        } else if (!context.hasSpool()) {
-            recent.add(datagrams);
-        }
-        lastWriteNanos = context.nowNanos;
-    }
 
-    /// Forgets the datagrams that the Director must have read by now.
-    void tick() {
-        recent.tick(endpoint().director().healthCheckStatus().health(), context.unreadWindow, context.nowNanos);
+        lastWriteNanos = context.loop.nowNanos();
     }
 
     boolean awaitsReply() {
         return awaitedReplies > 0
-                && context.nowNanos - lastWriteNanos
+                && context.loop.nowNanos() - lastWriteNanos
                         < context.listener.timeouts().response().toNanos();
     }
 
     /// Whether the Director has had its time for what it got.
     boolean isSettled() {
-        return !isOpen() || !awaitsReply() && context.nowNanos - lastWriteNanos >= READ_NANOS;
+        return !isOpen() || !awaitsReply() && context.loop.nowNanos() - lastWriteNanos >= READ_NANOS;
     }
 
     /// Closes the socket once it is settled; until then replies are relayed.
     void retire() {
-        if (hasFailed(endpoint()) || hasOutdatedAddress() && host.hasFailed(address)) {
+        if (Receipt.BY_HEALTHY_TIME.hasFailed(endpoint()) || hasOutdatedAddress() && host.hasFailed(address)) {
             close(true);
         } else if (isSettled()) {
             close(false);
@@ -152,7 +135,7 @@ final class DirectorSocket {
         if (isOpen()) {
             onReady();
         }
-        close(hasFailed(endpoint()));
+        close(Receipt.BY_HEALTHY_TIME.hasFailed(endpoint()));
     }
 
     /// @param failed whether the Director failed, so that it may not have read the last datagrams
@@ -161,20 +144,10 @@ final class DirectorSocket {
             socket.close();
             slot.release(failed);
             if (failed) {
-                context.unread.onFailed(endpoint());
-                owner.onDirectorFailed(this, recent.count());
-            } else {
-                context.unread.add(
-                        endpoint(), context.accounting(owner.directors()), recent.count(), context.unreadWindow);
+                context.backlogs.unread.onFailed(endpoint());
+                owner.onDirectorFailed(this);
             }
         }
-    }
-
-    /// Whether `endpoint` may lose the datagrams that it has not read. Those for a silent Director may never arrive.
-    static boolean hasFailed(EndpointHealth endpoint) {
-        var ejection = endpoint.ejection();
-        var health = endpoint.director().healthCheckStatus().health();
-        return health == DirectorHealth.DOWN || health == DirectorHealth.SILENT || ejection != null && ejection.udp();
     }
 
     private void onReady() {
@@ -185,17 +158,17 @@ final class DirectorSocket {
         }
         if (isUnreachable(count)) {
             onUnreachable(count);
-            owner.flush();
+            owner.backlog.flush();
         } else if (blocked) {
             blocked = false;
             socket.watch(UdpSocket.Interest.READ);
-            owner.flush();
+            owner.backlog.flush();
         }
     }
 
     private void onUnreachable(int result) {
         close(true);
-        if (context.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.nowNanos)) {
+        if (context.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.loop.nowNanos())) {
             context.callbacks.onUnreachable(
                     endpoint(),
                     result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");

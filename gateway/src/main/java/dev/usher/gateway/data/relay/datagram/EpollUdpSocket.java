@@ -112,10 +112,8 @@ public final class EpollUdpSocket extends Socket implements UdpSocket, EpollIoHa
         }
     }
 
-    /// Opens a socket that sends to `director`, and receives from nobody else.
-    ///
-    /// @param device the foreign address to send from; null for one of this machine
-    static EpollUdpSocket connectTo(InetSocketAddress director, @Nullable InetSocketAddress device) throws IOException {
+    @Override
+    public UdpSocket openTo(InetSocketAddress director, @Nullable InetSocketAddress device) throws IOException {
         return open(director, socket -> {
             if (device != null) {
                 socket.bindTransparently(device);

@@ -69,10 +69,10 @@ final class FlowExporter {
 
     /// To be called before a datagram is queued. Sends those of other sessions first, as it may depend on them.
     void onDatagram(DatagramSession session) {
-        lastNanos = context.nowNanos;
+        lastNanos = context.loop.nowNanos();
         if (!session.equals(latest)) {
             if (latest != null && hasTemplates()) {
-                forwarder(latest).flushAtOnce();
+                forwarder(latest).backlog.flushAtOnce();
             }
             latest = session;
             sessions.addLast(session);
@@ -109,7 +109,7 @@ final class FlowExporter {
     }
 
     long idleNanos() {
-        return context.nowNanos - lastNanos;
+        return context.loop.nowNanos() - lastNanos;
     }
 
     /// Where its sessions send to; null until the next of them picks a Director.
@@ -165,10 +165,10 @@ final class FlowExporter {
     /// @return whether data may follow now
     boolean sendTemplates(DirectorSocket socket) {
         if (replayDue
-                || context.nowNanos - replayNanos
+                || context.loop.nowNanos() - replayNanos
                         >= context.settings.flows().refresh().toNanos()) {
             replayDue = false;
-            replayNanos = context.nowNanos;
+            replayNanos = context.loop.nowNanos();
             planReplay();
         }
         while (!unreplayed.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -37,7 +38,7 @@ final class ListeningSocket {
         this.socket = context.socket;
         this.readRound = readRound;
         Runnable read = this::read;
-        this.onReadable = () -> context.handle(read);
+        this.onReadable = () -> context.loop.handle(read);
         this.bufferBytes = socket.grantedReceiveBufferBytes();
         long affordable = TimeUnit.MILLISECONDS.toNanos(bufferBytes / BUFFER_BYTES_PER_MILLISECOND);
         this.delayNanos = Math.min(context.settings.batchDelay().toNanos(), affordable);
@@ -58,13 +59,13 @@ final class ListeningSocket {
             socket.watch(delay ? UdpSocket.Interest.NOTHING : UdpSocket.Interest.READ);
         }
         if (delay) {
-            context.eventLoop.schedule(onReadable, delayNanos, TimeUnit.NANOSECONDS);
+            context.loop.timers.after(Duration.ofNanos(delayNanos), onReadable);
         }
     }
 
     private boolean isWorthDelaying(int datagrams) {
-        if (context.nowNanos - windowStartNanos >= delayNanos || datagramsInWindow == 0) {
-            windowStartNanos = context.nowNanos;
+        if (context.loop.nowNanos() - windowStartNanos >= delayNanos || datagramsInWindow == 0) {
+            windowStartNanos = context.loop.nowNanos();
             datagramsInWindow = 0;
         }
         datagramsInWindow += datagrams;

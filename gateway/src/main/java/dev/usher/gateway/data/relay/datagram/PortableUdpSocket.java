@@ -84,7 +84,8 @@ public final class PortableUdpSocket implements UdpSocket {
     }
 
     /// Opens a socket that sends to `director`, and receives from nobody else.
-    static UdpSocket connectTo(InetSocketAddress director) throws IOException {
+    @Override
+    public UdpSocket openTo(InetSocketAddress director, @Nullable InetSocketAddress device) throws IOException {
         return open(director, channel -> channel.connect(director));
     }
 

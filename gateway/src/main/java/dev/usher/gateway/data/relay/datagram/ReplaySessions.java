@@ -3,11 +3,15 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DatagramReplay;
+import dev.usher.gateway.data.delivery.DatagramSource;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The sessions by which one queue of the spool is replayed. They add headers and send templates as live sessions do.
 /// *Confined to one event loop.*
-final class ReplaySessions {
+final class ReplaySessions implements DatagramReplay.Sessions {
+    private static final int TEMPLATE_SESSIONS_MAX = 10_000;
+
     /// Further sources share sockets, if the listener allows that.
     private static final int OWN_SOCKETS_MAX = 256;
 
@@ -32,6 +38,7 @@ final class ReplaySessions {
 
     private final DatagramRelayContext context;
     private final ReplayFiles files;
+    private final SpoolQueue queue;
 
     /// The least recently used first.
     private final SequencedMap<SessionKey, DatagramSession> sessions = new LinkedHashMap<>(16, 0.75f, true);
@@ -39,16 +46,61 @@ final class ReplaySessions {
     /// Those for whose sockets a file is set aside, in the same order.
     private final SequencedSet<DatagramSession> withFile = new LinkedHashSet<>();
 
-    private final Map<DirectorSelector, SharedForwarders> shared = new HashMap<>();
+    private final Map<DirectorSelector, SharedForwarders> shared = new LinkedHashMap<>();
+    private @Nullable Selected selected;
 
-    ReplaySessions(DatagramRelayContext context, ReplayFiles files) {
+    private record Selected(DatagramSession session, DatagramSource source) {}
+
+    ReplaySessions(DatagramRelayContext context, ReplayFiles files, SpoolQueue queue) {
+        this.queue = queue;
         this.files = files;
         this.context = context;
     }
 
+    @Override
+    public boolean select(SpoolBatch batch, DirectorSelector directors) {
+        var session = of(batch, directors);
+        selected = session == null ? null : new Selected(session, session.sourceOf(batch));
+        return session != null;
+    }
+
+    @Override
+    public boolean restore(SpoolBatch batch) {
+        var session = Objects.requireNonNull(selected).session;
+        forwarder(session).backlog.flush();
+        var templates = session.templates;
+        if (templates == null || session.isBusy()) {
+            return templates == null;
+        }
+        if (templates.restore(batch)) {
+            session.repeatTemplates();
+        }
+        if (!templates.cache.isEmpty() && queue.replayedTemplates.size() < TEMPLATE_SESSIONS_MAX) {
+            queue.replayedTemplates.put(session.key, templates.snapshot(session.key));
+        }
+        return true;
+    }
+
+    @Override
+    public @Nullable Runnable rejectionOf(int length) {
+        var session = Objects.requireNonNull(selected).session;
+        var problem = session.sizeProblem(length);
+        return problem == null ? null : () -> session.reportDropped(RejectionCause.BODY_TOO_LARGE, problem);
+    }
+
+    @Override
+    public boolean append(ByteBuf in, int start, int length) {
+        var current = Objects.requireNonNull(selected);
+        return current.session.replay(in, start, length, current.source, forwarder(current.session));
+    }
+
+    @Override
+    public @Nullable Integer rate() {
+        return context.callbacks.replayRate();
+    }
+
     /// Null while the batch has to wait for another session to send its datagrams.
-    @Nullable
-    DatagramSession of(SpoolBatch batch, DirectorSelector directors) {
+    private @Nullable DatagramSession of(SpoolBatch batch, DirectorSelector directors) {
         var key = keyOf(batch);
         var session = sessions.get(key);
         if (session == null) {
@@ -118,7 +170,7 @@ final class ReplaySessions {
     }
 
     private boolean closeSockets(Collection<DatagramSession> group) {
-        group.forEach(each -> forwarder(each).flush());
+        group.forEach(each -> forwarder(each).backlog.flush());
         if (group.stream().anyMatch(DatagramSession::isBusy)) {
             return false;
         }
@@ -149,34 +201,34 @@ final class ReplaySessions {
     }
 
     /// For the next datagram of `session`.
-    DatagramForwarder forwarder(DatagramSession session) {
+    private DatagramForwarder forwarder(DatagramSession session) {
         if (session.forwarder != null) {
             return session.forwarder;
         }
         var forwarders = shared.computeIfAbsent(session.directors(), each -> new SharedForwarders(context, each));
-        return context.settings.session() == SessionMode.NONE
-                ? forwarders.next()
-                : forwarders.of(session.key.source().hashCode());
+        return forwarders.sinkFor(session.key.source());
     }
 
-    /// Leaves Directors that may no longer be selected, and sends what waits.
-    void check() {
+    @Override
+    public void check() {
         var selectable = new HashMap<DirectorSelector, List<EndpointHealth>>();
         own().forEach(each -> each.check(selectable.computeIfAbsent(each.directors(), DirectorSelector::selectable)));
-        shared.forEach((directors, forwarders) -> forwarders.check(directors.selectable()));
+        shared.values().forEach(SharedForwarders::check);
         context.checkRetiring();
     }
 
-    void cut(DirectorRuntimeState director, boolean failed) {
-        Stream.concat(own(), shared.values().stream().flatMap(each -> each.all().stream()))
-                .forEach(forwarder -> forwarder.cut(director, failed));
+    @Override
+    public void cut(DirectorRuntimeState director, RejectionCause cause) {
+        own().forEach(forwarder -> forwarder.cut(director, cause.directorFailed()));
+        shared.values().forEach(each -> each.cut(director, cause));
     }
 
     private Stream<DatagramForwarder> own() {
         return sessions.values().stream().map(session -> session.forwarder).filter(Objects::nonNull);
     }
 
-    void close() {
+    @Override
+    public void close() {
         sessions.values().forEach(this::end);
         sessions.clear();
         shared.values().forEach(each -> each.close(RejectionCause.SHUTTING_DOWN));

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-/// Moves sessions to a Director that has returned, a few at a time. *Stateless.*
 
+/// Moves sessions to a Director that has returned, a few at a time. *Stateless.*
 final class SessionRebalancer {
     /// One step moves this part of the difference, and at least one session.
     private static final int STEP_SHARE = 20;

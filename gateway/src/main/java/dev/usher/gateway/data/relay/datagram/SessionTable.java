@@ -35,7 +35,9 @@ final class SessionTable {
     @Nullable
     DatagramSession find(SessionKey key) {
         var session = sessions.get(key);
-        if (session != null && !session.isEstablished() && context.nowNanos - session.startNanos >= ESTABLISHED_NANOS) {
+        if (session != null
+                && !session.isEstablished()
+                && context.loop.nowNanos() - session.startNanos >= ESTABLISHED_NANOS) {
             session.markEstablished();
             removeProvisional(session);
         }
@@ -57,7 +59,7 @@ final class SessionTable {
         }
         var oldest = candidates.getFirst();
         if (oldest.forwarder != null) {
-            oldest.forwarder.flush();
+            oldest.forwarder.backlog.flush();
         }
         end(oldest, limit);
         return context.callbacks.tryAddSession(key.source());
@@ -101,6 +103,9 @@ final class SessionTable {
         removeProvisional(session);
         context.callbacks.removeSession(session.key.source());
         session.end(cause);
+        if (session.forwarder != null) {
+            context.callbacks.onSessionEnded(session.summary(cause));
+        }
         countSessions(-1);
     }
 

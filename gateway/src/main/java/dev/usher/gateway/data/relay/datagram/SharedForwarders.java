@@ -1,7 +1,10 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.DirectorSelector;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.util.ArrayList;
@@ -9,7 +12,7 @@ import java.util.List;
 
 /// One [DatagramForwarder] for each Director, for the datagrams of the sources of one route that have none of their
 /// own. *Confined to one event loop.*
-final class SharedForwarders {
+final class SharedForwarders implements SharedSinks {
     private final DatagramRelayContext context;
     private final DirectorSelector directors;
     private final List<DatagramForwarder> active = new ArrayList<>();
@@ -24,35 +27,51 @@ final class SharedForwarders {
         this.context = context;
     }
 
-    /// Each in turn, by their weights.
-    DatagramForwarder next() {
-        return of(turns.next());
-    }
-
-    /// The same for the same `hash`, while the Directors stay the same.
-    DatagramForwarder of(int hash) {
+    /// With `session: none` each in turn, by their weights; else the same for a source while the Directors stay.
+    @Override
+    public DatagramForwarder sinkFor(IpAddress source) {
+        int hash = context.settings.session() == SessionMode.NONE ? turns.next() : source.hashCode();
         if (active.isEmpty()) {
             assign(directors.selectable());
         }
-        lastUseNanos = context.nowNanos;
+        lastUseNanos = context.loop.nowNanos();
         return active.get(Math.floorMod(hash, active.size()));
     }
 
-    List<DatagramForwarder> all() {
+    @Override
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        return (int) all().stream()
+                .filter(each -> each.cut(director, cause.directorFailed()))
+                .count();
+    }
+
+    @Override
+    public int inFlight() {
+        return (int) all().stream().filter(DatagramForwarder::hasQueued).count();
+    }
+
+    @Override
+    public boolean isUnused() {
+        return active.isEmpty() && replaced.isEmpty();
+    }
+
+    private List<DatagramForwarder> all() {
         var all = new ArrayList<>(replaced);
         all.addAll(active);
         return all;
     }
 
     /// Follows changes of the Directors, and gives up sockets that are not used.
-    void check(List<EndpointHealth> selectable) {
+    @Override
+    public void check() {
+        var selectable = directors.selectable();
         all().forEach(forwarder -> forwarder.check(selectable));
-        boolean idle = context.nowNanos - lastUseNanos
+        boolean idle = context.loop.nowNanos() - lastUseNanos
                 >= context.listener.timeouts().idle().toNanos();
         boolean outdated = idle || !selectable.equals(endpoints) || isMisassigned();
-        if (outdated && active.stream().noneMatch(DatagramForwarder::hasWaited)) {
+        if (outdated && active.stream().noneMatch(forwarder -> forwarder.backlog.isPaced())) {
             // What waits must not be overtaken by the datagrams of their successors.
-            active.forEach(forwarder -> forwarder.spill(false));
+            active.forEach(forwarder -> forwarder.backlog.evict());
             replaced.addAll(active);
             active.clear();
         }
@@ -61,7 +80,8 @@ final class SharedForwarders {
         replaced.removeIf(forwarder -> !forwarder.hasQueued());
     }
 
-    void close(RejectionCause cause) {
+    @Override
+    public void close(RejectionCause cause) {
         all().forEach(forwarder -> forwarder.close(cause));
         active.clear();
         replaced.clear();

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.DatagramOutlet;
+import dev.usher.gateway.data.delivery.DatagramQueue;
+import dev.usher.gateway.data.delivery.DatagramSource;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
 import dev.usher.gateway.data.relay.flow.TemplateCache;
 import dev.usher.gateway.data.spool.SpoolBatch;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The cache learns from datagrams as they leave the queue, so it always has the templates that hold for the first one
 /// that waits. *Confined to one event loop.*
-final class TemplateReplay implements DatagramWriter.Rewriter {
+final class TemplateReplay implements DatagramQueue.Rewriter {
     /// A Director that fails this soon after getting templates that are new to it may have failed because of them.
     private static final long SUSPECT_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -29,7 +31,7 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
     private final DomainSequence sequence;
     private final DatagramQueue unsent = new DatagramQueue(this);
     private boolean due;
-    private final IpAddress source;
+    private final DatagramSource source;
     /// The socket of the latest replay, until it fails.
     private @Nullable DirectorSocket current;
     /// When `current` got its first replay or the last new template, and whether it has got any templates.
@@ -42,12 +44,13 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
     private @Nullable SpoolBatch snapshot;
     private long snapshotChanges;
 
-    TemplateReplay(DatagramRelayContext context, byte[] prefix, IpAddress source, DomainSequence sequence) {
+    TemplateReplay(DatagramRelayContext context, byte[] prefix, DatagramSource source, DomainSequence sequence) {
         this.sequence = sequence;
         this.source = source;
         this.context = context;
         this.prefix = prefix;
-        this.cache = new TemplateCache(context.settings.flows(), context.counters, source);
+        this.cache = new TemplateCache(
+                context.settings.flows(), context.counters, source.origin().source());
     }
 
     /// Has the templates sent before the next datagram.
@@ -58,12 +61,12 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
     /// Forgets the templates if this is the second Director in a row that fails soon after getting them; but
     /// not with a spool, whose flows would be unreadable without them.
     void onFailed(DirectorSocket socket) {
-        if (context.hasSpool() || !socket.equals(current)) {
+        if (context.settings.spool() != null || !socket.equals(current)) {
             return;
         }
         current = null;
         var director = socket.endpoint().director();
-        if (!gotTemplates || context.nowNanos - newTemplatesNanos > SUSPECT_NANOS) {
+        if (!gotTemplates || context.loop.nowNanos() - newTemplatesNanos > SUSPECT_NANOS) {
             failedBefore = null;
         } else if (failedBefore == null || failedBefore.equals(director)) {
             failedBefore = director;
@@ -71,7 +74,7 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
             failedBefore = null;
             cache.clear();
             context.counters.replaysAbandoned.increment();
-            context.callbacks.onReplayAbandoned(source, director.name());
+            context.callbacks.onReplayAbandoned(source.origin().source(), director.name());
         }
     }
 
@@ -83,10 +86,10 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
     }
 
     private void noteNewTemplates() {
-        if (current != null && context.nowNanos - newTemplatesNanos > SUSPECT_NANOS) {
+        if (current != null && context.loop.nowNanos() - newTemplatesNanos > SUSPECT_NANOS) {
             failedBefore = null;
         }
-        newTemplatesNanos = context.nowNanos;
+        newTemplatesNanos = context.loop.nowNanos();
         gotTemplates = !cache.isEmpty();
     }
 
@@ -166,14 +169,14 @@ final class TemplateReplay implements DatagramWriter.Rewriter {
             sequence.replay(cache, datagram -> {
                 int length = prefix.length + datagram.readableBytes();
                 if (length <= DatagramWriter.DATAGRAM_BYTES_MAX) {
-                    unsent.append(length).writeBytes(prefix).writeBytes(datagram);
+                    unsent.append(length, source).writeBytes(prefix).writeBytes(datagram);
                 }
             });
             sequence.markStarted();
         }
         while (!unsent.isEmpty() && socket.isWritable()) {
             int sent = socket.write(unsent, unsent.size());
-            if (sent == DirectorSocket.REJECTED) {
+            if (sent == DatagramOutlet.REJECTED) {
                 request();
                 unsent.clear();
             }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /// A non-blocking UDP socket that an event loop watches. It is no Netty channel: decision 0020 says why.
 ///
@@ -19,6 +20,11 @@ public interface UdpSocket {
 
     /// Another handle of the same socket, for the same event loop. It stays open when this one is closed.
     UdpSocket duplicate(int receiveBufferBytes) throws IOException;
+
+    /// Opens a socket of the same kind that sends to `director`, and receives from nobody else.
+    ///
+    /// @param device the foreign address to send from; null for one of this machine
+    UdpSocket openTo(InetSocketAddress director, @Nullable InetSocketAddress device) throws IOException;
 
     /// Comparable with what was asked for.
     int grantedReceiveBufferBytes() throws IOException;

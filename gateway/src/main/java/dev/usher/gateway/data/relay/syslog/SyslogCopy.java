@@ -2,22 +2,24 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.data.delivery.Overflow;
+import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.TimeoutClock;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
-import dev.usher.gateway.data.relay.tcp.UpstreamCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.MessageCounters;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers the copied messages of one Device's connection by forwarders of their own. *Confined to one event loop.*
+/// Delivers the copied messages of one Device's connection by backlogs of their own. *Confined to one event loop.*
 public final class SyslogCopy {
 
     private final SyslogSettings settings;
     private final MessageAccounting accounting;
     private final SyslogFrameWriter writer;
-    private final ForwarderGroup forwarders;
+    private final SyslogBacklogs backlogs;
     private final TimeoutClock clock;
     private boolean finishing;
     private long finishedNanos;
@@ -35,27 +37,24 @@ public final class SyslogCopy {
             SyslogSettings settings,
             UpstreamCallbacks upstream,
             MessageCounters counters,
-            @Nullable SyslogOriginInserter origin,
-            ByteBufAllocator allocator) {
+            @Nullable SyslogOriginInserter origin) {
         this.settings = settings;
         this.accounting = new MessageAccounting(counters, upstream.directors());
         this.writer = new SyslogFrameWriter(origin, settings);
         this.clock = new TimeoutClock(upstream.nowNanos());
-        this.forwarders = new ForwarderGroup(
-                settings,
-                upstream.directors(),
-                () -> new SyslogForwarder(settings, upstream, accounting, allocator, () -> clock));
-        forwarders.update();
+        var overflow = new Overflow.Drop(settings.queueTimeout(), settings.queueTimeout());
+        this.backlogs = new SyslogBacklogs(settings, upstream, accounting, () -> overflow, () -> clock);
+        backlogs.update();
     }
 
     /// Queues a message until [#flush].
     public void add(ByteBuf in, int start, int length, boolean cameCounted) {
-        if (forwarders.receivers() == 0) {
-            forwarders.chooseReceivers();
+        if (backlogs.receivers() == 0) {
+            backlogs.chooseReceivers();
         }
-        int followingBytes = (in.writerIndex() - start - length) / forwarders.receivers();
+        int followingBytes = (in.writerIndex() - start - length) / backlogs.receivers();
         writer.write(
-                new SyslogFrameWriter.Message(in, start, length), cameCounted, forwarders.nextQueue(), followingBytes);
+                new SyslogFrameWriter.Message(in, start, length), cameCounted, backlogs.nextQueue(), followingBytes);
         uncounted++;
     }
 
@@ -66,41 +65,37 @@ public final class SyslogCopy {
 
     public void flush() {
         countAdded();
-        forwarders.clearReceivers();
-        forwarders.all.forEach(SyslogForwarder::advance);
+        backlogs.clearReceivers();
+        backlogs.advance();
     }
 
     /// No more messages will be added.
     public void finish(long nowNanos) {
         finishing = true;
         finishedNanos = nowNanos;
-        forwarders.all.forEach(SyslogForwarder::finish);
+        backlogs.finish();
     }
 
     /// Returns false if it is to be closed, as all is delivered or has waited too long.
     public boolean check(long nowNanos) {
         countAdded();
         clock.tick(nowNanos);
-        forwarders.clearReceivers();
+        backlogs.clearReceivers();
         if (!finishing) {
-            forwarders.update();
+            backlogs.update();
         }
         long waitedNanos = finishing ? nowNanos - finishedNanos : 0;
-        for (var forwarder : forwarders.all) {
-            forwarder.runPeriodicTasks(nowNanos);
-            waitedNanos = Math.max(waitedNanos, forwarder.blockedNanos(nowNanos));
-        }
-        return waitedNanos < settings.queueTimeout().toNanos()
-                && !forwarders.all.stream().allMatch(SyslogForwarder::isFinished);
+        backlogs.runPeriodicTasks(nowNanos);
+        return waitedNanos < settings.queueTimeout().toNanos() && !backlogs.isFinished();
     }
 
     public void cut(DirectorRuntimeState director, RejectionCause cause) {
-        forwarders.all.forEach(forwarder -> forwarder.cut(director, cause));
+        backlogs.cut(director, cause);
     }
 
     /// Gives up and counts what is not confirmed.
     public void close() {
         countAdded();
-        forwarders.all.forEach(SyslogForwarder::abort);
+        backlogs.abort();
     }
 }

@@ -1,25 +1,34 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.delivery.MessageQueue;
+import dev.usher.gateway.data.delivery.SyslogReplay;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Appends messages to a [MessageQueue] in the framing for Directors, with the Device's address if the listener asks
 /// for that. *Confined to one event loop.*
-final class SyslogFrameWriter {
+public final class SyslogFrameWriter implements SyslogReplay.Framing {
+    /// What RFC 3164 has a relay put before a message without a priority.
+    private static final byte[] DEFAULT_PRIORITY = "<13>".getBytes(StandardCharsets.US_ASCII);
+
+    final SyslogSettings settings;
+
     private final int messageBytesMax;
     private final SyslogSettings.DirectorFraming framing;
     private final @Nullable SyslogOriginInserter origin;
 
     /// @param origin null to leave the messages as they are
-    SyslogFrameWriter(@Nullable SyslogOriginInserter origin, SyslogSettings settings) {
+    public SyslogFrameWriter(@Nullable SyslogOriginInserter origin, SyslogSettings settings) {
         this.messageBytesMax = settings.messageBytesMax();
         this.framing = settings.directorFraming();
         this.origin = origin;
+        this.settings = settings;
     }
 
     /// A message without its framing.
@@ -53,12 +62,41 @@ final class SyslogFrameWriter {
         return whole - kept;
     }
 
+    /// Appends a datagram, which has its origin already, as exactly one message. Devices share the connection, so
+    /// nothing in the datagram may end the message early or swallow the next.
+    public void writeDatagram(ByteBuf in, int start, int length, MessageQueue queue, int followingBytes) {
+        boolean countsOctets = countsOctets(false);
+        int kept = countsOctets ? length : SyslogSyntax.trimLineEnd(in, start, start + length) - start;
+        int priority =
+                !countsOctets && kept > 0 && Character.isDigit(in.getUnsignedByte(start)) ? DEFAULT_PRIORITY.length : 0;
+        int total = Math.max(1, priority + kept);
+        int digits = countsOctets ? digits(total) : 0;
+        int frameBytes = digits + total + 1;
+        var out = queue.append(1, frameBytes, frameBytes + followingBytes, countsOctets);
+        if (countsOctets) {
+            writeLength(out, total, digits);
+        }
+        out.writeBytes(DEFAULT_PRIORITY, 0, priority).writeBytes(in, start, kept);
+        if (kept == 0) {
+            out.writeByte(' ');
+        }
+        if (!countsOctets) {
+            replaceBySpace(out, out.writerIndex() - total, (byte) 0);
+            endLine(out, out.writerIndex() - total, true);
+        }
+    }
+
     /// Appends spooled messages, which are framed anew only if `director_framing` has changed since.
-    void write(SpoolBatch batch, MessageQueue queue, int followingBytes) {
+    @Override
+    public void write(SpoolBatch batch, MessageQueue queue, int followingBytes) {
         boolean counted = batch.kind() == SpoolBatch.Kind.OCTET_COUNTED;
         int bytes = batch.payload().limit();
         queue.setSentBefore(batch.sentBefore());
-        if (countsOctets(counted) == counted) {
+        if (batch.kind() == SpoolBatch.Kind.DATAGRAMS) {
+            var in = Unpooled.wrappedBuffer(batch.payload());
+            batch.forEachMessage(
+                    (start, length) -> writeDatagram(in, start, length, queue, bytes - start + followingBytes));
+        } else if (countsOctets(counted) == counted) {
             queue.append(batch.messages(), bytes, bytes + followingBytes, counted)
                     .writeBytes(batch.payload().duplicate());
         } else {
@@ -69,8 +107,9 @@ final class SyslogFrameWriter {
     }
 
     /// Whether a line of `batch` begins with a digit. rsyslog takes that for a length, and swallows the next lines.
-    boolean mayLookCounted(SpoolBatch batch) {
-        if (countsOctets(batch.kind() == SpoolBatch.Kind.OCTET_COUNTED)) {
+    @Override
+    public boolean mayLookCounted(SpoolBatch batch) {
+        if (batch.kind() == SpoolBatch.Kind.DATAGRAMS || countsOctets(batch.kind() == SpoolBatch.Kind.OCTET_COUNTED)) {
             return false;
         }
         var found = new boolean[1];

@@ -3,25 +3,31 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.MessageAccounting;
+import dev.usher.gateway.data.delivery.BacklogOwner;
+import dev.usher.gateway.data.delivery.BatchOrigins;
+import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.data.delivery.Overflow;
+import dev.usher.gateway.data.delivery.SpoolOverflow;
+import dev.usher.gateway.data.delivery.SpoolTurn;
+import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the syslog messages of one Device's connection and hands them to a [SyslogForwarder]; with `spread`, in turn
+/// Reads the syslog messages of one Device's connection and hands them to a [SyslogBacklog]; with `spread`, in turn
 /// to one for each Director.
 ///
 /// Whatever happens to Directors, the Device sees at most that it is not read for a while. The relay ends when the
 /// Device's connection has ended and every message is confirmed, or counted as lost. *Confined to one event loop.*
-public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogForwarder.Observer {
+public final class SyslogRelay implements TcpRelay, BacklogOwner {
     /// The connection of a Device that was asked to close ends when that is silent for this long.
     private static final long CLOSE_SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -33,11 +39,6 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     /// While memory is short, a message that is incomplete for this long is truncated.
     private static final long INCOMPLETE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
-    /// What a connection may add to its queue after the last read that was asked for, even when memory is exhausted.
-    private static final int OVERRUN_BYTES_MAX = 128 << 10;
-
-    private static final int MESSAGES_PER_ROOM_CHECK = 256;
-
     /// How long the framer may wait for a line end that may never come. A message then arrives within a second, and a
     /// line is not split by a segment that TCP has to send again.
     private static final long LINE_END_NANOS_MAX = Duration.ofMillis(650).toNanos();
@@ -47,16 +48,14 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     private final SyslogSettings settings;
     private final Duration idleTimeout;
     private final TcpRelayCallbacks.@Nullable SpoolAccess spool;
-    private final MessageAccounting accounting;
     private final PacedInput paced;
     private final SyslogFramer framer;
-    private final SyslogFrameWriter writer;
-    private final ForwarderGroup forwarders;
+    private final SyslogIntake intake;
+    private final SyslogBacklogs backlogs;
 
     /// The times below are by this clock.
     private final TimeoutClock clock;
 
-    private SyslogCopy.@Nullable Sink copy;
     private Input input = Input.OPEN;
     private long askedToCloseNanos;
     private long lastReadNanos;
@@ -65,17 +64,18 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     /// When the input was closed, or a Director has confirmed since.
     private long lastProgressNanos;
 
-    private long waitingBytesBeforeRead;
-    private int uncountedMessages;
-    private int uncountedDrops;
-    private int uncountedMalformed;
-    private int reportedHeldBytes;
     private int retries;
     private boolean deviceEnded;
-    private boolean ended;
+    private Life life = Life.RUNNING;
     private @Nullable RejectionCause cause;
     private @Nullable String detail;
     private @Nullable DirectorRuntimeState lastDirector;
+
+    private enum Life {
+        RUNNING,
+        LISTENER_ENDING,
+        ENDED
+    }
 
     /// The state of the Device's connection.
     private enum Input {
@@ -97,34 +97,33 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         this.callbacks = callbacks;
         this.settings = Objects.requireNonNull(listener.tcp().syslog());
         this.idleTimeout = listener.timeouts().idle();
-        this.accounting = accounting;
         this.spool = callbacks.spool();
         this.paced = new PacedInput(callbacks, this::frame, this::onFramed);
-        this.framer = new SyslogFramer(
-                settings.framing(), settings.messageBytesMax(), device.channel().alloc(), this);
-        this.writer = new SyslogFrameWriter(origin, settings);
         this.clock = new TimeoutClock(callbacks.nowNanos());
-        this.forwarders = new ForwarderGroup(
-                settings,
-                callbacks.directors(),
-                () -> new SyslogForwarder(
-                        settings, callbacks, accounting, device.channel().alloc(), this));
+        this.backlogs = new SyslogBacklogs(settings, callbacks, accounting, this::newOverflow, this);
+        this.intake = new SyslogIntake(
+                callbacks,
+                accounting,
+                new SyslogFrameWriter(origin, settings),
+                backlogs,
+                () -> isReadInAnyCase() && isFull(backlogs.waitingBytes()));
+        this.framer = intake.framer;
     }
 
     /// @param sink also gets the messages from now on; null for none
     public void copyTo(SyslogCopy.@Nullable Sink sink) {
-        copy = sink;
+        intake.copyTo(sink);
     }
 
     @Override
     public void start() {
         if (spool != null) {
-            spool.place().hold(() -> device.channel().eventLoop().execute(forwarders::advance));
+            spool.place().hold(() -> device.channel().eventLoop().execute(backlogs::advance));
         }
         if (settings.spread()) {
             callbacks.onRouted(null);
         }
-        updateForwarders();
+        updateBacklogs();
         callbacks.onEstablished();
     }
 
@@ -139,13 +138,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         long nowNanos = callbacks.nowNanos();
         lastReadNanos = clock.at(nowNanos);
         if (!device.isPaused()) {
-            waitingBytesBeforeRead = forwarders.waitingBytes();
+            intake.onReadWanted();
         }
         try {
-            chooseReceivers();
+            intake.chooseReceivers();
             boolean valid = framer.read(data);
-            ReadTurns.onFramed(device.channel(), bytes, uncountedMessages);
-            return valid ? uncountedMessages : PacedInput.MALFORMED;
+            ReadTurns.onFramed(device.channel(), bytes, intake.uncountedMessages());
+            return valid ? intake.uncountedMessages() : PacedInput.MALFORMED;
         } finally {
             data.release();
             countReceived(bytes, nowNanos);
@@ -161,82 +160,19 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         } else if (deviceEnded && paced.isEmpty()) {
             closeInput(true);
         } else {
-            forwarders.advance();
+            backlogs.advance();
         }
-    }
-
-    /// Pausing is not always enough to keep the limits: Netty reads a socket to its end once the peer has closed.
-    private boolean hasRoom() {
-        long waitingBytes = forwarders.waitingBytes();
-        boolean overrun = waitingBytes - waitingBytesBeforeRead >= OVERRUN_BYTES_MAX;
-        return !(overrun && callbacks.isMemoryExhausted() || isReadInAnyCase() && isFull(waitingBytes));
-    }
-
-    private void chooseReceivers() {
-        if (hasRoom()) {
-            forwarders.chooseReceivers();
-        } else {
-            forwarders.clearReceivers();
-        }
-    }
-
-    @Override
-    public void onMessage(ByteBuf in, int start, int length, boolean truncated) {
-        if (copy != null) {
-            copy.offer(in, start, length, framer.countsOctets());
-        }
-        // With its origin a tiny message is many times as long, so one read can add much.
-        if (++uncountedMessages % MESSAGES_PER_ROOM_CHECK == 0 && !hasRoom()) {
-            forwarders.clearReceivers();
-        }
-        int receivers = forwarders.receivers();
-        // It stays counted as dropped also if no buffer can be allocated.
-        uncountedDrops++;
-        if (receivers == 0) {
-            return;
-        }
-        int followingBytes = in.writerIndex() - start - length;
-        int cutBytes = writer.write(
-                new SyslogFrameWriter.Message(in, start, length),
-                framer.countsOctets(),
-                forwarders.nextQueue(),
-                receivers == 1 ? followingBytes : followingBytes / receivers);
-        uncountedDrops--;
-        if (truncated || cutBytes > 0) {
-            onDiscarded(cutBytes, 0);
-            accounting.count(Outcome.TRUNCATED, 1);
-            callbacks.onMessageTruncated();
-        }
-    }
-
-    @Override
-    public void onDiscarded(long bytes, int messages) {
-        accounting.listener().discardedBytes.add(bytes);
-        uncountedMessages += messages;
-        uncountedMalformed += messages;
-        callbacks.onMessagesLost(messages, "a length was malformed, or its message did not follow");
     }
 
     @Override
     public void onDataAfterClose(int bytes) {
-        onDiscarded(bytes, 0);
+        intake.onDiscarded(bytes, 0);
     }
 
     private void countReceived(int bytes, long nowNanos) {
-        if (uncountedMessages > 0 || reportedHeldBytes == 0) {
+        if (intake.countReceived(bytes, nowNanos)) {
             lastMessageNanos = lastReadNanos;
         }
-        accounting.count(Outcome.RECEIVED, uncountedMessages);
-        if (bytes > 0 || uncountedMessages > 0) {
-            callbacks.onReceived(bytes, uncountedMessages, nowNanos);
-        }
-        accounting.count(Outcome.DROPPED, uncountedDrops + uncountedMalformed);
-        callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
-        uncountedMessages = 0;
-        uncountedDrops = 0;
-        uncountedMalformed = 0;
-        callbacks.addBufferedBytes(framer.heldBytes() - reportedHeldBytes);
-        reportedHeldBytes = framer.heldBytes();
     }
 
     @Override
@@ -261,8 +197,8 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             return;
         }
         stopReading(orderly);
-        forwarders.all.forEach(SyslogForwarder::finish);
-        forwarders.advance();
+        backlogs.finish();
+        backlogs.advance();
         paced.place.leave();
     }
 
@@ -274,7 +210,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         } else {
             device.reset();
         }
-        chooseReceivers();
+        intake.chooseReceivers();
         try {
             paced.end(this::onDataAfterClose, () -> framer.end(orderly || deviceEnded));
         } catch (OutOfMemoryError error) {
@@ -299,10 +235,10 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void onQueueChanged() {
         if (input != Input.CLOSED) {
-            device.setReading(!paced.isPausing() && !isFull(forwarders.waitingBytes()) || isReadInAnyCase());
-        } else if (forwarders.all.stream().allMatch(SyslogForwarder::isFinished)) {
+            device.setReading(!paced.isPausing() && !isFull(backlogs.waitingBytes()) || isReadInAnyCase());
+        } else if (backlogs.isFinished()) {
             end();
-        } else if (forwarders.isIdle()) {
+        } else if (backlogs.isIdle()) {
             callbacks.onDelivered();
         }
     }
@@ -321,11 +257,28 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
         return clock;
     }
 
+    private Overflow newOverflow() {
+        if (spool == null) {
+            return Overflow.WAIT;
+        }
+        var source = spool.origin().source();
+        return new SpoolOverflow(
+                spool.spool(), source, new SpoolTurn.OfConnection(source, spool.place()), settings.queueTimeout());
+    }
+
     @Override
-    public @Nullable SyslogSpill newSpill() {
-        return spool == null
-                ? null
-                : new SyslogSpill(spool, callbacks.directors(), () -> isFull(forwarders.waitingBytes()));
+    public BatchOrigins origins() {
+        return spool == null ? BatchOrigins.UNKNOWN : BatchOrigins.ofConnection(spool.origin());
+    }
+
+    @Override
+    public Pressure pressure() {
+        return isFull(backlogs.waitingBytes()) ? Pressure.FULL : Pressure.NONE;
+    }
+
+    @Override
+    public boolean isClosing() {
+        return life == Life.LISTENER_ENDING;
     }
 
     @Override
@@ -352,13 +305,13 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     @Override
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
-        if (spool != null && input != Input.CLOSED && !forwarders.isSpoolFull()) {
+        if (spool != null && input != Input.CLOSED && !backlogs.isSpoolFull()) {
             spool.place().onStillOpen(!device.isPaused() || paced.isPausing() && !deviceEnded);
         }
-        updateForwarders();
+        updateBacklogs();
         paced.runPeriodicTasks(nowNanos, device.isPaused(), deviceEnded);
-        long blockedNanos = forwarders.runPeriodicTasks(nowNanos);
-        if (!ended) {
+        long blockedNanos = backlogs.runPeriodicTasks(nowNanos);
+        if (life != Life.ENDED) {
             checkTimeouts(
                     clock.at(nowNanos), blockedNanos >= settings.queueTimeout().toNanos());
         }
@@ -395,7 +348,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
             case CLOSED -> {
                 boolean overdue =
                         nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos();
-                if (overdue && !forwarders.isSpoolFull() && !forwarders.isIdle()) {
+                if (overdue && !backlogs.isSpoolFull() && !backlogs.isIdle()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
@@ -403,31 +356,31 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     private void flushFramer(long silentNanos, long incompleteNanos) {
-        waitingBytesBeforeRead = forwarders.waitingBytes();
-        chooseReceivers();
+        intake.onReadWanted();
+        intake.chooseReceivers();
         framer.flush(silentNanos >= LINE_END_NANOS_MAX);
         if (incompleteNanos >= INCOMPLETE_NANOS_MAX && callbacks.isMemoryShort()) {
             framer.truncateHeld();
         }
         countReceived(0, callbacks.nowNanos());
-        forwarders.advance();
+        backlogs.advance();
     }
 
     @Override
     public void onDirectorsChanged() {
-        updateForwarders();
-        forwarders.advance();
+        updateBacklogs();
+        backlogs.advance();
     }
 
-    private void updateForwarders() {
+    private void updateBacklogs() {
         if (input != Input.CLOSED) {
-            forwarders.update();
+            backlogs.update();
         }
     }
 
     @Override
     public boolean cut(DirectorRuntimeState director, RejectionCause reason) {
-        return forwarders.cut(director, reason);
+        return backlogs.cut(director, reason);
     }
 
     @Override
@@ -440,7 +393,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public void finish(RejectionCause reason) {
-        forwarders.onClosing();
+        life = life == Life.RUNNING ? Life.LISTENER_ENDING : life;
         askDeviceToClose(reason, null);
     }
 
@@ -456,7 +409,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
 
     @Override
     public @Nullable DirectorRuntimeState director() {
-        var endpoint = settings.spread() ? null : forwarders.all.getFirst().endpoint();
+        var endpoint = backlogs.endpoint();
         return endpoint == null ? null : endpoint.director();
     }
 
@@ -469,8 +422,7 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     public void moveTo(DirectorRuntimeState target) {
         for (var endpoint : callbacks.directors().selectable()) {
             if (canMove() && endpoint.director().equals(target)) {
-                forwarders.all.getFirst().moveTo(endpoint);
-                forwarders.advance();
+                backlogs.moveTo(endpoint);
             }
         }
     }
@@ -483,9 +435,9 @@ public final class SyslogRelay implements TcpRelay, SyslogFramer.Sink, SyslogFor
     }
 
     private void end() {
-        if (!ended) {
-            ended = true;
-            forwarders.abort();
+        if (life != Life.ENDED) {
+            life = Life.ENDED;
+            backlogs.abort();
             paced.place.leave();
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }

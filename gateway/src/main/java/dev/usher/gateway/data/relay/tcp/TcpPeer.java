@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.tcp;
 
+import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
@@ -160,25 +161,15 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         return closed || inputEnded && connected().output.complete();
     }
 
-    /// What has become of the bytes that were written, after both sides have ended their output.
-    public enum Delivery {
-        /// The peer's kernel has acknowledged them all, and their end.
-        ACKNOWLEDGED,
-        /// The peer has closed while some were on their way, and reset the connection for them.
-        REJECTED,
-        /// Some are still on their way.
-        PENDING
-    }
-
-    public Delivery delivery() {
+    public StreamSocket.Delivery delivery() {
         if (closed || !(channel() instanceof EpollSocketChannel socket)) {
-            return closed ? Delivery.REJECTED : Delivery.ACKNOWLEDGED;
+            return closed ? StreamSocket.Delivery.REJECTED : StreamSocket.Delivery.ACKNOWLEDGED;
         }
         if (socket.tcpInfo().state() != TCP_CLOSE) {
-            return Delivery.PENDING;
+            return StreamSocket.Delivery.PENDING;
         }
         boolean intact = connected().output.complete() && socket.config().getOption(PENDING_ERROR) == 0;
-        return intact ? Delivery.ACKNOWLEDGED : Delivery.REJECTED;
+        return intact ? StreamSocket.Delivery.ACKNOWLEDGED : StreamSocket.Delivery.REJECTED;
     }
 
     /// Whether the gateway itself has closed or reset the connection.

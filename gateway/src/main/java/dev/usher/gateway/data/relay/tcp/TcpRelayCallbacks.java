@@ -1,20 +1,28 @@
 package dev.usher.gateway.data.relay.tcp;
 
-import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.relay.device.RouteQueue;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.spool.ConnectionOrder;
+import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.ThrottleOrder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a [TcpRelay] needs of the gateway. *Confined to one event loop.*
 public interface TcpRelayCallbacks extends UpstreamCallbacks {
 
     /// What a connection needs to put its messages into the spool.
-    record SpoolAccess(RouteQueue queues, SpoolOrigin origin, ConnectionOrder.Place place, Ticker ticker) {}
+    record SpoolAccess(Spool spool, SpoolOrigin origin, ConnectionOrder.Place place) {}
+
+    /// Opens a connection to `endpoint`, with the PROXY header and TLS if they are configured.
+    ///
+    /// @param done gets null once `peer` can be used, or why it cannot
+    void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
 
     /// Null if the listener has no spool.
     @Nullable

@@ -1,0 +1,46 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.data.spool.SpoolQueue;
+
+/// Messages that leave in order for the Directors of one route, as their [Overflow] sees them.
+///
+/// ```
+///              ┌── the Director has failed ──┐
+///              ▼                             │
+///  Device ▶ waiting ───────────────────▶ at a Director ── its Receipt ──▶ confirmed
+///              │
+///              └── its Overflow ──▶ the spool, from where a Replay fills another backlog; or given up and counted
+/// ```
+///
+/// *Confined to one event loop.*
+public interface Backlog {
+    DirectorSelector directors();
+
+    Receipt receipt();
+
+    boolean hasWaiting();
+
+    /// How long the first waiting batch has waited; there must be one.
+    long ageNanos();
+
+    /// How long messages have waited without any being sent.
+    long blockedNanos();
+
+    /// Whether new messages are about to be lost, as memory fills up and their senders cannot be paused.
+    boolean isCritical();
+
+    /// Whether its messages can stay in memory for a moment, while a replay sends `messagesAhead` earlier ones.
+    boolean canWait(long messagesAhead);
+
+    /// Whether the gateway or the listener ends.
+    boolean isClosing();
+
+    /// Moves the first waiting batch to `queue`.
+    void spoolFirst(SpoolQueue queue);
+
+    /// Drops and counts all waiting messages, and returns their number.
+    long giveUp();
+
+    /// Forgets all waiting messages without counting them, as the spool still has them.
+    void forget();
+}

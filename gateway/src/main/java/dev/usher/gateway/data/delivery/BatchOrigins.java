@@ -1,0 +1,46 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.spool.SpoolBatch.Kind;
+import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.spool.SpoolQueue;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+
+/// Says who has sent the messages in the batches of a [MessageQueue], and so what the spool stores of them. *Confined
+/// to one event loop.*
+public interface BatchOrigins {
+    /// For messages that never enter the spool.
+    BatchOrigins UNKNOWN = (_, _) -> {
+        throw new IllegalStateException("origin of a batch: none (expected: one for each batch that is spooled)");
+    };
+
+    /// A batch that leaves memory.
+    ///
+    /// @param notesStart the index in `bytes` of what [#note] has written last
+    record Spilled(ByteBuf bytes, int notesStart, int messages, Kind kind, boolean sentBefore, long arrivalMillis) {}
+
+    static BatchOrigins ofConnection(SpoolOrigin origin) {
+        return (batch, queue) -> queue.append(
+                new SpoolBatch(
+                        origin,
+                        batch.kind,
+                        batch.arrivalMillis,
+                        batch.sentBefore,
+                        batch.messages,
+                        batch.bytes.nioBuffer().slice()),
+                List.of(),
+                batch.bytes::release);
+    }
+
+    /// Appends `batch` to `queue`, and has its bytes released.
+    void spool(Spilled batch, SpoolQueue queue);
+
+    /// How many bytes [#note] needs.
+    default int noteBytes() {
+        return 0;
+    }
+
+    /// Writes the origin of the next message to `bytes`. The notes fill a batch from its end.
+    default void note(ByteBuf bytes, int index) {}
+}

@@ -1,0 +1,57 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.state.MessageLedger.Place;
+import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// All that differs between the backlogs of a UDP listener with or without a spool, of a copy, and of a replay.
+/// *Confined to one event loop.*
+public final class DatagramPolicy {
+    final Place home;
+    final DatagramHeapBudget heap;
+    final Overflows overflows;
+    final Function<MessageAccounting, UnreadCopies> copies;
+
+    interface Overflows {
+        /// @param source null for a backlog that sources share
+        Overflow of(@Nullable IpAddress source);
+    }
+
+    DatagramPolicy(
+            Place home,
+            DatagramHeapBudget heap,
+            Overflows overflows,
+            Function<MessageAccounting, UnreadCopies> copies) {
+        this.home = home;
+        this.heap = heap;
+        this.overflows = overflows;
+        this.copies = copies;
+    }
+
+    /// @param spool null if the listener has none
+    public static DatagramPolicy ofListener(UdpListenerSettings settings, @Nullable Spool spool, Ticker ticker) {
+        var timeout = settings.queueTimeout();
+        if (spool == null) {
+            return dropping(DatagramHeapBudget.WAITING, new Overflow.Drop(timeout, timeout));
+        }
+        return new DatagramPolicy(
+                Place.MEMORY,
+                DatagramHeapBudget.WAITING,
+                source -> new SpoolOverflow(spool, source, SpoolTurn.ALONE, timeout),
+                new SentDatagrams(spool, settings.queueBytes(), ticker)::newCopies);
+    }
+
+    /// Copies do not wait for a Director to return.
+    public static DatagramPolicy ofCopy(UdpListenerSettings settings) {
+        return dropping(DatagramHeapBudget.COPIES, new Overflow.Drop(settings.queueTimeout(), Duration.ZERO));
+    }
+
+    private static DatagramPolicy dropping(DatagramHeapBudget heap, Overflow overflow) {
+        return new DatagramPolicy(Place.MEMORY, heap, _ -> overflow, _ -> UnreadCopies.NONE);
+    }
+}

@@ -1,0 +1,9 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.data.spool.SpoolOrigin;
+
+/// What the datagrams of one sender in a [DatagramQueue] have in common.
+///
+/// @param prefixBytes the length of the PROXY header before each, which the spool does not store
+/// @param sentBefore whether a Director may have got them already
+public record DatagramSource(SpoolOrigin origin, int prefixBytes, boolean sentBefore) {}

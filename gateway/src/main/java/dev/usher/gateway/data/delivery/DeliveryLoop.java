@@ -1,0 +1,41 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import java.util.function.Consumer;
+
+/// The event loop on which datagrams are delivered, and the time of its current event, which spares each datagram a
+/// look at the clock. *Confined to that event loop.*
+public final class DeliveryLoop {
+    public final Ticker ticker;
+    public final Timers timers;
+
+    private final Consumer<Throwable> onInternalError;
+    private long nowNanos;
+
+    public DeliveryLoop(Ticker ticker, Timers timers, Consumer<Throwable> onInternalError) {
+        this.ticker = ticker;
+        this.timers = timers;
+        this.onInternalError = onInternalError;
+    }
+
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    /// Reads the clock, and returns its time.
+    public long beginEvent() {
+        nowNanos = ticker.nanos();
+        return nowNanos;
+    }
+
+    /// Runs the reaction to an event, so that a bug in it does not disturb the event loop.
+    public void handle(Runnable reaction) {
+        beginEvent();
+        try {
+            reaction.run();
+        } catch (RuntimeException bug) {
+            onInternalError.accept(bug);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.TrafficCounters;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The Directors of one service of a cluster, as the current snapshot has them. *Confined to one event loop.*
+public interface DirectorSelector {
+    /// The route that leads to these Directors.
+    RoutedExchange routed();
+
+    /// One that stays with the present service, also if this one gets another route.
+    DirectorSelector copy();
+
+    /// Picks an endpoint by the cluster's balancing policy; null if there is none.
+    ///
+    /// @param avoided picked only if there is no other
+    @Nullable
+    EndpointHealth pick(Set<DirectorRuntimeState> avoided);
+
+    /// The same for one of the many sources of a UDP socket.
+    @Nullable
+    EndpointHealth pickFor(IpAddress source);
+
+    /// The endpoint that `consistent_hash` gives `source`, whatever its load; null with another policy.
+    @Nullable
+    EndpointHealth home(IpAddress source);
+
+    /// The weight in force of `endpoint`, to be compared with those of the others; at least 1.
+    int share(@Nullable EndpointHealth endpoint);
+
+    /// All endpoints that may be picked now.
+    List<EndpointHealth> selectable();
+
+    /// Whether `endpoint` may be picked now: it belongs to the service, is healthy, is not being drained, and
+    /// neither its weight nor its zone speak against it.
+    boolean isSelectable(EndpointHealth endpoint);
+
+    /// Whether `endpoint` still belongs to the service, whatever its state.
+    boolean contains(EndpointHealth endpoint);
+
+    /// Whether a Director still waits for the result of its first health check.
+    boolean hasUnchecked();
+
+    /// Whether there may be a Director in a moment: after its first check, or after the switch to a fallback.
+    default boolean expectsDirector() {
+        return hasUnchecked() || routed().target().fallback() != null;
+    }
+
+    HealthSettings healthSettings();
+
+    /// Why nothing can be picked.
+    RejectionCause noDirectorCause();
+
+    /// Adds to the ledger of the cluster.
+    void count(TrafficCounters.Count count, long amount);
+}

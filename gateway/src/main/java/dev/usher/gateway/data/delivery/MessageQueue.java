@@ -1,0 +1,361 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.data.spool.SpoolBatch.Kind;
+import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.state.MessageLedger.Place;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+
+/// The messages of one [SyslogBacklog], from their arrival until a Director has confirmed them.
+///
+/// They are kept in batches of whole messages, which pass in order through three states: waiting, unconfirmed (written
+/// to the current connection), and among the [PendingCloses]. A batch is what one read of the Device brought.
+/// *Confined to one event loop.*
+public final class MessageQueue {
+    private static final int BATCH_BYTES_MAX = 64 << 10;
+
+    /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
+    private static final int BATCH_OVERHEAD_BYTES = 192;
+
+    /// After so many broken connections a batch is suspect, and after so many it is given up.
+    private static final int BREAKS_OF_SUSPECT = 2;
+
+    private static final int BREAKS_MAX = 4;
+
+    private final UpstreamCallbacks callbacks;
+    private final MessageAccounting accounting;
+    private final BatchOrigins origins;
+    private final Batches waiting = new Batches();
+    private final Batches unconfirmed = new Batches();
+
+    /// The size of the waiting batches that were never written.
+    private long newBytes;
+
+    /// Whether the messages that are appended now may have reached a Director before they were spooled.
+    private boolean sentBefore;
+
+    /// What has happened to a batch before.
+    enum History {
+        NEW,
+        /// It was written to a Director.
+        RESENT,
+        /// It may be what breaks connections, so it is written only to a Director that holds an empty one.
+        SUSPECT
+    }
+
+    private static final class Batch {
+        private final ByteBuf bytes;
+
+        /// Where the notes of its [BatchOrigins] begin.
+        private int notesStart;
+
+        private int messages;
+        private boolean written;
+        private long arrivalNanos;
+        private boolean countsOctets;
+
+        /// Whether a Director may have got it before it was spooled.
+        private boolean sentBefore;
+
+        /// How many Directors closed their connection while they had it.
+        private int brokenConnections;
+
+        /// Whether the Director to which it was last written had taken other messages since it broke a connection.
+        private boolean onTrial;
+
+        Batch(ByteBuf bytes) {
+            this.bytes = bytes;
+            this.notesStart = bytes.capacity();
+        }
+
+        int size() {
+            return bytes.capacity() + BATCH_OVERHEAD_BYTES;
+        }
+    }
+
+    /// Batches in order, and the memory that they take.
+    static final class Batches {
+        private final ArrayDeque<Batch> list = new ArrayDeque<>(4);
+        private long size;
+
+        /// With `resend: off`, the messages that were released and may still lie unread: at least those in the last
+        /// window of bytes, at most those in the last two.
+        private long released;
+
+        private long releasedInWindow;
+        private long bytesInWindow;
+
+        long bytes() {
+            return size;
+        }
+
+        private void addLast(Batch batch) {
+            list.addLast(batch);
+            size += batch.size();
+        }
+
+        private Batch removeFirst() {
+            size -= list.getFirst().size();
+            return list.removeFirst();
+        }
+
+        long messages() {
+            long messages = 0;
+            for (var batch : list) {
+                messages += batch.messages;
+            }
+            return messages;
+        }
+
+        boolean hasLastAttempt() {
+            return list.stream().anyMatch(MessageQueue::isLastAttempt);
+        }
+
+        /// The earlier of `nanos` and the arrival of each batch.
+        long earliestArrival(long nanos) {
+            long earliest = nanos;
+            for (var batch : list) {
+                earliest = batch.arrivalNanos - earliest < 0 ? batch.arrivalNanos : earliest;
+            }
+            return earliest;
+        }
+
+        /// Moves all batches to the beginning of `other`.
+        private void prependTo(Batches other) {
+            while (!list.isEmpty()) {
+                other.list.addFirst(list.removeLast());
+            }
+            other.size += size;
+            size = 0;
+        }
+    }
+
+    MessageQueue(UpstreamCallbacks callbacks, MessageAccounting accounting, BatchOrigins origins) {
+        this.callbacks = callbacks;
+        this.accounting = accounting;
+        this.origins = origins;
+    }
+
+    /// Adds messages; the caller appends them, with their framing, to the buffer that is returned.
+    ///
+    /// @param expectedBytes about how much is going to be added with this read, from this message on
+    public ByteBuf append(int messages, int messageBytes, int expectedBytes, boolean countsOctets) {
+        int neededBytes = messageBytes + origins.noteBytes();
+        var batch = waiting.list.peekLast();
+        if (batch == null
+                || batch.written
+                || batch.notesStart - batch.bytes.writerIndex() < neededBytes
+                || batch.countsOctets != countsOctets
+                || batch.sentBefore != sentBefore) {
+            int capacity = Math.max(neededBytes, Math.min(expectedBytes, BATCH_BYTES_MAX));
+            batch = new Batch(callbacks.allocator().directBuffer(capacity, capacity));
+            batch.arrivalNanos = callbacks.nowNanos();
+            batch.countsOctets = countsOctets;
+            batch.sentBefore = sentBefore;
+            waiting.addLast(batch);
+            newBytes += batch.size();
+            callbacks.addBufferedBytes(batch.size());
+        }
+        batch.messages += messages;
+        batch.notesStart -= origins.noteBytes();
+        origins.note(batch.bytes, batch.notesStart);
+        return batch.bytes;
+    }
+
+    public void setSentBefore(boolean value) {
+        sentBefore = value;
+    }
+
+    /// When the first waiting batch arrived; there must be one.
+    long firstArrivalNanos() {
+        return waiting.list.getFirst().arrivalNanos;
+    }
+
+    /// Moves the first waiting batch to `queue`.
+    void spoolFirst(SpoolQueue queue) {
+        var batch = removeWaiting();
+        callbacks.addBufferedBytes(-batch.size());
+        long arrivalMillis =
+                callbacks.epochMillis() - TimeUnit.NANOSECONDS.toMillis(callbacks.nowNanos() - batch.arrivalNanos);
+        var kind = batch.countsOctets ? Kind.OCTET_COUNTED : Kind.LINES;
+        origins.spool(
+                new BatchOrigins.Spilled(
+                        batch.bytes, batch.notesStart, batch.messages, kind, batch.written, arrivalMillis),
+                queue);
+    }
+
+    private Batch removeWaiting() {
+        var batch = waiting.removeFirst();
+        newBytes -= batch.written ? 0 : batch.size();
+        return batch;
+    }
+
+    long newBytes() {
+        return newBytes;
+    }
+
+    /// Forgets, without counting them, waiting messages that the spool still has.
+    void forgetUndelivered() {
+        releaseAll(waiting);
+        newBytes = 0;
+    }
+
+    long waitingBytes() {
+        return waiting.size;
+    }
+
+    long unconfirmedBytes() {
+        return unconfirmed.size;
+    }
+
+    /// That of the next batch; `NEW` if none waits.
+    History nextHistory() {
+        var next = waiting.list.peekFirst();
+        if (next == null || !next.written) {
+            return History.NEW;
+        }
+        return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
+    }
+
+    /// Whether the next batch may be given up if one more connection breaks with it.
+    boolean isLastAttempt() {
+        return waiting.size > 0 && isLastAttempt(waiting.list.getFirst());
+    }
+
+    private static boolean isLastAttempt(Batch batch) {
+        return batch.brokenConnections == BREAKS_MAX - 1;
+    }
+
+    boolean hasOnlyLastAttempts() {
+        return waiting.list.stream().allMatch(MessageQueue::isLastAttempt);
+    }
+
+    /// Moves the first batch that is not before its last attempt to the front, and returns whether there is one.
+    boolean letAnotherPass() {
+        for (var batches = waiting.list.iterator(); batches.hasNext(); ) {
+            var batch = batches.next();
+            if (!isLastAttempt(batch)) {
+                batches.remove();
+                waiting.list.addFirst(batch);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The earlier of `nanos` and the arrival of each batch that waits or is unconfirmed.
+    long earliestArrival(long nanos) {
+        return waiting.earliestArrival(unconfirmed.earliestArrival(nanos));
+    }
+
+    /// How many messages [#takeNext] would give that were never written.
+    int nextNewMessages() {
+        var batch = waiting.list.peekFirst();
+        return batch == null || batch.written ? 0 : batch.messages;
+    }
+
+    /// The next waiting batch, to be written; it is unconfirmed from now on.
+    ///
+    /// @param othersTaken whether its Director has confirmed messages since a connection last broke
+    ByteBuf takeNext(boolean othersTaken) {
+        var batch = removeWaiting();
+        batch.onTrial = othersTaken;
+        unconfirmed.addLast(batch);
+        accounting.count(
+                batch.written || batch.sentBefore ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
+        batch.written = true;
+        return batch.bytes.retainedSlice();
+    }
+
+    /// Removes what was written, as its connection has ended. It has to be given to [#forget] or [#resend].
+    Batches takeUnconfirmed() {
+        var taken = new Batches();
+        unconfirmed.prependTo(taken);
+        taken.released = unconfirmed.released;
+        unconfirmed.released = 0;
+        unconfirmed.releasedInWindow = 0;
+        unconfirmed.bytesInWindow = 0;
+        return taken;
+    }
+
+    /// Leaves `batches` to their Director.
+    ///
+    /// @return how many messages they had
+    long forget(Batches batches) {
+        leaveToDirector(batches.messages());
+        return releaseAll(batches) + batches.released;
+    }
+
+    /// For `resend: off`: leaves what was just written to its Director, and keeps only the number of its messages.
+    void releaseWritten(int bytes, int windowBytes) {
+        if (unconfirmed.bytesInWindow >= windowBytes) {
+            unconfirmed.released = unconfirmed.releasedInWindow;
+            unconfirmed.releasedInWindow = 0;
+            unconfirmed.bytesInWindow = 0;
+        }
+        long messages = releaseAll(unconfirmed);
+        leaveToDirector(messages);
+        unconfirmed.released += messages;
+        unconfirmed.releasedInWindow += messages;
+        unconfirmed.bytesInWindow += bytes;
+    }
+
+    /// Lets `batches` wait again, before the messages that are waiting already.
+    void resend(Batches batches) {
+        batches.prependTo(waiting);
+        accounting.count(Outcome.POSSIBLY_LOST, batches.released);
+        callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");
+    }
+
+    /// Records that a connection has broken with `batches`, and gives up those for which that has happened too often.
+    ///
+    /// @return how many messages were given up
+    long recordBrokenConnection(Batches batches) {
+        long lost = 0;
+        for (int i = batches.list.size(); i > 0; i--) {
+            var batch = batches.removeFirst();
+            if (isLastAttempt(batch) && batch.onTrial) {
+                lost += release(batch);
+            } else {
+                batch.brokenConnections = Math.min(batch.brokenConnections + 1, BREAKS_MAX - 1);
+                batches.addLast(batch);
+            }
+        }
+        leaveToDirector(lost);
+        accounting.count(Outcome.POSSIBLY_LOST, lost);
+        return lost;
+    }
+
+    /// Gives up all messages that are waiting, and returns how many they were.
+    long discard() {
+        long lost = 0;
+        while (waiting.size > 0) {
+            var batch = removeWaiting();
+            leaveToDirector(batch.written ? batch.messages : 0);
+            accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
+            lost += release(batch);
+        }
+        return lost;
+    }
+
+    private void leaveToDirector(long messages) {
+        accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
+    }
+
+    private long releaseAll(Batches batches) {
+        long messages = 0;
+        while (batches.size > 0) {
+            messages += release(batches.removeFirst());
+        }
+        return messages;
+    }
+
+    /// Returns the number of its messages.
+    private int release(Batch batch) {
+        callbacks.addBufferedBytes(-batch.size());
+        batch.bytes.release();
+        return batch.messages;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.spool.SpoolQueue;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the queue of a spool that belongs to a route. *Confined to one event loop.*
+public final class RouteQueue {
+    private final Spool spool;
+    private @Nullable RoutedExchange lastRoute;
+    private @Nullable SpoolQueue queue;
+
+    public RouteQueue(Spool spool) {
+        this.spool = spool;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // It only saves the look-up.
+    public SpoolQueue of(DirectorSelector directors) {
+        var routed = directors.routed();
+        if (queue == null || routed != lastRoute) {
+            lastRoute = routed;
+            queue = spool.queue(name(routed.listener(), routed.route()));
+        }
+        return queue;
+    }
+
+    /// The target of the route that matches everything has the queue `default`, so that its backlog follows when an
+    /// operator replaces that target.
+    public static String name(ListenerPolicy listener, int route) {
+        var target = listener.routes().get(route).target().first();
+        for (var rule : listener.routes()) {
+            if (rule.match().equals(RouteMatch.ALL) && rule.target().first().equals(target)) {
+                return "default";
+            }
+        }
+        return target.cluster() + "@" + target.service();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.state.MessageLedger.Place;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Keeps copies of the datagrams that one socket has relayed while they are in doubt, as far as memory has room. They
+/// are sent again by way of the spool, so their sources queue behind them. *Confined to one event loop.*
+final class SentDatagrams {
+    /// It keeps this many times `limits.queue_size`.
+    private static final int QUEUES = 4;
+
+    /// Most of them are duplicates, which must leave the spool room for new datagrams.
+    private static final int SPOOL_SHARE = 4;
+
+    private static final int FORGET_BYTES = 16 << 10;
+
+    private final Set<OfDirector> filled = new LinkedHashSet<>();
+    private final DatagramHeapBudget.Share heap = DatagramHeapBudget.SENT.new Share();
+    private final Spool spool;
+    private final Ticker ticker;
+    private final long bytesMax;
+    private long bytes;
+
+    SentDatagrams(Spool spool, int queueBytes, Ticker ticker) {
+        this.spool = spool;
+        this.ticker = ticker;
+        this.bytesMax = (long) QUEUES * queueBytes;
+    }
+
+    UnreadCopies newCopies(MessageAccounting accounting) {
+        return new OfDirector(accounting);
+    }
+
+    private final class OfDirector implements UnreadCopies {
+        private final MessageAccounting accounting;
+        private final RouteQueue queues = new RouteQueue(spool);
+        private final SentBatchLog log = new SentBatchLog();
+        private long countedBytes;
+        private long firstStepInDoubt = -RecentMessages.STEPS;
+
+        OfDirector(MessageAccounting accounting) {
+            this.accounting = accounting;
+        }
+
+        @Override
+        public void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
+            log.add(queue.copyFirst(count, ticker.epochMillis()), templates.get(), step);
+            recount();
+            long wanted = Math.min(bytesMax, queues.of(accounting.cluster()).sizeBytes() / SPOOL_SHARE);
+            while (bytes > heap.limit(wanted)) {
+                Collections.min(filled, Comparator.comparingLong(OfDirector::stepsLeft))
+                        .forgetOldest();
+            }
+        }
+
+        private long stepsLeft() {
+            return log.firstStamp() - firstStepInDoubt;
+        }
+
+        private void forgetOldest() {
+            long stamp = log.firstStamp();
+            while (!log.isEmpty() && log.firstStamp() == stamp && countedBytes - log.bytes() < FORGET_BYTES) {
+                log.forgetFirst();
+            }
+            recount();
+        }
+
+        @Override
+        public void forgetBefore(long step) {
+            firstStepInDoubt = step;
+            while (!log.isEmpty() && log.firstStamp() < step) {
+                log.forgetFirst();
+            }
+            recount();
+        }
+
+        @Override
+        public long sendAgain() {
+            var queue = queues.of(accounting.cluster());
+            long spooled = 0;
+            while (!log.isEmpty() && !queue.isFull()) {
+                spooled += log.removeFirst((batch, templates) -> {
+                    accounting.move(Place.DIRECTOR, Place.MEMORY, batch.messages());
+                    queue.append(batch, templates, () -> {});
+                });
+            }
+            forgetBefore(Long.MAX_VALUE);
+            return spooled;
+        }
+
+        private void recount() {
+            if (log.isEmpty()) {
+                filled.remove(this);
+            } else if (countedBytes == 0) {
+                filled.add(this);
+            }
+            bytes += log.bytes() - countedBytes;
+            countedBytes = log.bytes();
+            heap.setUsed(bytes);
+        }
+    }
+}

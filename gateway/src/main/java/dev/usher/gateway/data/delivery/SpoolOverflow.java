@@ -1,0 +1,128 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.state.EndpointHealth;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Decides when the messages of one [Backlog] go to the spool.
+///
+/// Once a source has messages in the spool, its later ones follow them. When the replay has nearly caught up, they wait
+/// in memory for a moment instead, or a Device that never pauses would never leave the spool. *Confined to one event
+/// loop.*
+public final class SpoolOverflow implements Overflow {
+    /// How long messages wait in memory: for the replay, for the first health checks, or for a Director that is slow.
+    private static final long WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final RouteQueue queues;
+    private final @Nullable IpAddress source;
+    private final SpoolTurn turn;
+    private final long closingTimeoutNanos;
+
+    /// @param source null if sources share the backlog
+    /// @param closingTimeout how long the messages of a listener that has ended wait for room in the spool
+    public SpoolOverflow(Spool spool, @Nullable IpAddress source, SpoolTurn turn, Duration closingTimeout) {
+        this.queues = new RouteQueue(spool);
+        this.source = source;
+        this.turn = turn;
+        this.closingTimeoutNanos = closingTimeout.toNanos();
+    }
+
+    @Override
+    public boolean isDurable() {
+        return true;
+    }
+
+    @Override
+    public boolean isBehind(Backlog backlog) {
+        var queue = queue(backlog);
+        return queue.messagesAhead(source) > 0 || !turn.isFirstAt(queue);
+    }
+
+    /// A silent Director stays in rotation if no other answers, but the spool is safer.
+    @Override
+    public boolean mayUse(Backlog backlog, EndpointHealth endpoint) {
+        return !backlog.receipt().hasFailed(endpoint);
+    }
+
+    @Override
+    public boolean hasRoom(Backlog backlog) {
+        return queue(backlog).hasRoom(backlog.isClosing());
+    }
+
+    @Override
+    public boolean takesOver(Backlog backlog) {
+        return backlog.hasWaiting() && isOverdue(backlog) && hasRoom(backlog);
+    }
+
+    private static boolean isOverdue(Backlog backlog) {
+        return backlog.ageNanos() >= WAIT_NANOS || backlog.isCritical();
+    }
+
+    @Override
+    public void onHeldUp(Backlog backlog) {
+        if (!turn.followsOpenConnection() && mustSpool(backlog)) {
+            evict(backlog);
+        }
+    }
+
+    /// False if the messages are likely to be sent in a moment.
+    private boolean mustSpool(Backlog backlog) {
+        long ahead = queue(backlog).messagesAhead(source);
+        if (backlog.isClosing() || isOverdue(backlog) || !backlog.canWait(ahead)) {
+            return true;
+        }
+        var directors = backlog.directors();
+        return !(backlog.receipt().hasDirector(directors) || ahead == 0 && directors.expectsDirector());
+    }
+
+    @Override
+    public void onConnecting() {
+        turn.leave();
+    }
+
+    @Override
+    public void onRefused(Backlog backlog) {
+        queue(backlog).countDropped(1);
+    }
+
+    @Override
+    public void expire(Backlog backlog) {
+        if (backlog.isClosing() && backlog.blockedNanos() >= closingTimeoutNanos && !hasRoom(backlog)) {
+            rescue(backlog);
+            release(backlog);
+        }
+    }
+
+    @Override
+    public void evict(Backlog backlog) {
+        var queue = queue(backlog);
+        while (backlog.hasWaiting() && hasRoom(backlog) && turn.isFirstAt(queue)) {
+            backlog.spoolFirst(queue);
+        }
+        if (backlog.hasWaiting()) {
+            turn.queueAt(queue);
+        } else {
+            turn.leave();
+        }
+    }
+
+    @Override
+    public void rescue(Backlog backlog) {
+        while (backlog.hasWaiting() && queue(backlog).isWritable()) {
+            backlog.spoolFirst(queue(backlog));
+        }
+    }
+
+    @Override
+    public void release(Backlog backlog) {
+        turn.leave();
+        queue(backlog).countDropped(backlog.giveUp());
+    }
+
+    private SpoolQueue queue(Backlog backlog) {
+        return queues.of(backlog.directors());
+    }
+}

@@ -1,0 +1,66 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.spool.ConnectionOrder;
+import dev.usher.gateway.data.spool.SpoolQueue;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a later backlog of a source from entering the spool before an earlier one. *Confined to one event loop.*
+public interface SpoolTurn {
+    /// For a source that has only one backlog, as a UDP session has.
+    SpoolTurn ALONE = new SpoolTurn() {};
+
+    /// Whether an earlier connection of the source may still bring messages.
+    default boolean followsOpenConnection() {
+        return false;
+    }
+
+    /// False while an earlier backlog of the source waits for room in `queue`.
+    default boolean isFirstAt(SpoolQueue queue) {
+        return true;
+    }
+
+    /// Waits for room in `queue`, until [#leave].
+    default void queueAt(SpoolQueue queue) {}
+
+    default void leave() {}
+
+    /// That of a backlog of one TCP connection.
+    final class OfConnection implements SpoolTurn {
+        private final IpAddress source;
+        private final ConnectionOrder.Place place;
+        private @Nullable SpoolQueue awaited;
+
+        public OfConnection(IpAddress source, ConnectionOrder.Place place) {
+            this.source = source;
+            this.place = place;
+        }
+
+        @Override
+        public boolean followsOpenConnection() {
+            return place.waits();
+        }
+
+        @Override
+        public boolean isFirstAt(SpoolQueue queue) {
+            return queue.hasTurn(source, this);
+        }
+
+        @Override
+        public void queueAt(SpoolQueue queue) {
+            if (!queue.equals(awaited)) {
+                leave();
+                awaited = queue;
+                queue.awaitTurn(source, this);
+            }
+        }
+
+        @Override
+        public void leave() {
+            if (awaited != null) {
+                awaited.endTurn(source, this);
+                awaited = null;
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+
+/// The messages that Directors have got, may not have read, and will not confirm by a close. They are in doubt until
+/// their Director has been healthy for the time of their [Receipt], or up to a twelfth longer. If it fails first, those
+/// with [UnreadCopies] are sent again, and the others count as possibly lost.
+///
+/// Time in which a Director is slow, or the gateway does not run, shows nothing. A Director that leaves the rotation in
+/// good health, as for a drain, is taken to have read its messages. There is at most one entry for each endpoint and
+/// route. *Confined to one event loop.*
+public final class UnreadLedger {
+    private final Map<Key, Entry> entries = new LinkedHashMap<>();
+    private final ObjLongConsumer<EndpointHealth> onLost;
+    private long lastTickNanos;
+
+    /// @param sender a route for datagrams; for syslog a listener, as each connection has a route of its own
+    private record Key(EndpointHealth endpoint, Object sender) {}
+
+    enum State {
+        IN_DOUBT,
+        READ,
+        FAILED
+    }
+
+    /// @param onLost gets the number of messages that were counted as possibly lost
+    public UnreadLedger(ObjLongConsumer<EndpointHealth> onLost) {
+        this.onLost = onLost;
+    }
+
+    /// The result takes datagrams for as long as it is in doubt.
+    Entry ofDatagrams(
+            EndpointHealth endpoint, MessageAccounting accounting, Function<MessageAccounting, UnreadCopies> copies) {
+        return entries.computeIfAbsent(
+                new Key(endpoint, accounting.cluster()),
+                _ -> new Entry(endpoint, accounting, Receipt.BY_HEALTHY_TIME, copies.apply(accounting)));
+    }
+
+    /// Adds syslog messages whose time begins at [#onReading]: a Director whose output is blocked passes its checks.
+    void addUntilReading(EndpointHealth endpoint, MessageAccounting accounting, long messages, Receipt receipt) {
+        var entry = entries.computeIfAbsent(
+                new Key(endpoint, accounting.listener()),
+                _ -> new Entry(endpoint, accounting, receipt, UnreadCopies.NONE));
+        entry.held += messages;
+    }
+
+    /// Called when `endpoint` has shown that it reads, by confirming another connection.
+    void onReading(EndpointHealth endpoint, MessageAccounting accounting) {
+        var entry = entries.get(new Key(endpoint, accounting.listener()));
+        if (entry != null) {
+            entry.recent.add(entry.step, entry.held);
+            entry.held = 0;
+        }
+    }
+
+    /// Called when traffic has shown a failure, as `endpoint` may be back before its health shows one.
+    public void onFailed(EndpointHealth endpoint) {
+        recall(entry -> entry.endpoint.equals(endpoint));
+    }
+
+    /// To be called before newer messages are spooled, or go to another Director.
+    void recallFromFailed() {
+        recall(entry -> entry.receipt.hasFailed(entry.endpoint));
+    }
+
+    /// To be called while a listener ends, which cannot wait to see whether slow Directors recover.
+    public void recallUnlessHealthy() {
+        recall(entry -> !entry.isHealthy());
+    }
+
+    private void recall(Predicate<Entry> failed) {
+        entries.values().removeIf(entry -> failed.test(entry) && entry.end(State.FAILED));
+    }
+
+    public void runPeriodicTasks(long nowNanos) {
+        long passedNanos = Math.clamp(nowNanos - lastTickNanos, 0, TimeoutClock.STEP_NANOS_MAX);
+        lastTickNanos = nowNanos;
+        entries.values().removeIf(entry -> entry.end(entry.advance(passedNanos)));
+    }
+
+    /// Takes all that healthy Directors have got as read.
+    public void close() {
+        entries.values().removeIf(entry -> entry.end(entry.isHealthy() ? State.READ : State.FAILED));
+    }
+
+    /// How many messages are in doubt.
+    public long messages() {
+        long messages = 0;
+        for (var entry : entries.values()) {
+            messages += entry.messages();
+        }
+        return messages;
+    }
+
+    /// What one endpoint has got.
+    final class Entry {
+        final EndpointHealth endpoint;
+        final MessageAccounting accounting;
+        final UnreadCopies copies;
+
+        /// The Directors that the endpoint is among, also after the route has turned to others.
+        private final DirectorSelector peers;
+
+        private final Receipt receipt;
+        private final RecentMessages recent = new RecentMessages();
+        private State state = State.IN_DOUBT;
+
+        /// The messages whose time has not begun.
+        private long held;
+
+        private long step;
+        private long nanosInStep;
+        private long lastSentNanos = lastTickNanos;
+
+        private Entry(EndpointHealth endpoint, MessageAccounting accounting, Receipt receipt, UnreadCopies copies) {
+            this.endpoint = endpoint;
+            this.accounting = accounting;
+            this.peers = accounting.cluster().copy();
+            this.receipt = receipt;
+            this.copies = copies;
+        }
+
+        State state() {
+            return state;
+        }
+
+        /// A clock that runs while the Director is healthy.
+        long step() {
+            return step;
+        }
+
+        void add(int messages, long nowNanos) {
+            recent.add(step, messages);
+            lastSentNanos = nowNanos;
+        }
+
+        private long messages() {
+            return held + recent.count(step);
+        }
+
+        private boolean isHealthy() {
+            return endpoint.director().checkedHealth() == DirectorHealth.UP && !receipt.hasFailed(endpoint);
+        }
+
+        private State advance(long passedNanos) {
+            // This is read before the health, which another thread may change, so that no failure looks like a drain.
+            boolean selectable = peers.isSelectable(endpoint);
+            if (!isHealthy()) {
+                return receipt.hasFailed(endpoint) || !peers.contains(endpoint) ? State.FAILED : State.IN_DOUBT;
+            }
+            long stepNanos = receipt.doubt(peers.healthSettings()).toNanos() / RecentMessages.STEPS;
+            step += (nanosInStep + passedNanos) / stepNanos;
+            nanosInStep = (nanosInStep + passedNanos) % stepNanos;
+            copies.forgetBefore(step - RecentMessages.STEPS);
+            boolean left = !selectable && (endpoint.ejection() == null || !peers.contains(endpoint));
+            return messages() == 0 || left && lastTickNanos - lastSentNanos >= Receipt.LAST_READ.toNanos()
+                    ? State.READ
+                    : State.IN_DOUBT;
+        }
+
+        /// Returns whether `next` is an end.
+        private boolean end(State next) {
+            state = next;
+            switch (next) {
+                case IN_DOUBT -> {}
+                case READ -> copies.forgetBefore(Long.MAX_VALUE);
+                case FAILED -> countLost(messages() - copies.sendAgain());
+            }
+            return next != State.IN_DOUBT;
+        }
+
+        private void countLost(long lost) {
+            if (lost > 0) {
+                accounting.count(Outcome.POSSIBLY_LOST, lost);
+                onLost.accept(endpoint, lost);
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.buffer.ByteBufAllocator;
+
+/// What is needed of the gateway to send the data of one Device to Directors. *Confined to one event loop.*
+public interface UpstreamCallbacks {
+    long nowNanos();
+
+    long epochMillis();
+
+    Timers timers();
+
+    ByteBufAllocator allocator();
+
+    DirectorSelector directors();
+
+    /// Counts up within the event loop, so that relays can spread their periodic work.
+    long nextScheduleNumber();
+
+    /// That of the event loop, as it has to outlast the connections of Devices.
+    UnreadLedger unreadMessages();
+
+    StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener listener);
+
+    /// Keeps [EndpointHealth#hold] up to date. To be called before each connection, and with each periodic run while
+    /// verdicts are needed.
+    void checkHold(EndpointHealth endpoint);
+
+    /// Records a failure of `endpoint` that nothing in the Device's data can have caused.
+    void onDirectorFailure(EndpointHealth endpoint, String reason);
+
+    /// Logs that `endpoint` has neither read nor confirmed its messages in time.
+    void onDirectorStalled(EndpointHealth endpoint);
+
+    /// Logs that messages are held back, as connections to `endpoint` keep breaking with them.
+    void onMessagesSuspect(EndpointHealth endpoint);
+
+    /// Logs that `count` messages, if any, may have reached no Director.
+    void onMessagesLost(long count, String reason);
+
+    /// Adds to the bytes that the gateway holds in buffers.
+    void addBufferedBytes(long change);
+
+    /// Whether so much is held in buffers that each connection should hold little.
+    boolean isMemoryShort();
+
+    /// Logs an error of the gateway itself.
+    ///
+    /// @return the cause with which the connection ends
+    RejectionCause onInternalError(Throwable error);
+}

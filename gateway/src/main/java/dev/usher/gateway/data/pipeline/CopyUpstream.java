@@ -1,0 +1,42 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.data.delivery.UnreadLedger;
+import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import java.util.Objects;
+
+/// Connects to the Directors of a `copy_to`, within the memory of its [CopyQueue]. *Confined to one event loop.*
+class CopyUpstream extends TcpUpstream {
+    private final CopyQueue queue;
+
+    CopyUpstream(CopyQueue queue, ListenerSettings settings, ServiceDirectorSelector directors, SpoolOrigin origin) {
+        super(queue.listener, settings, queue.state, directors, origin);
+        this.queue = queue;
+    }
+
+    @Override
+    SourceAddressMode sourceAddress() {
+        return Objects.requireNonNullElse(queue.target.sourceAddress(), super.sourceAddress());
+    }
+
+    @Override
+    public UnreadLedger unreadMessages() {
+        return queue.unread;
+    }
+
+    @Override
+    public void addBufferedBytes(long change) {
+        queue.addBytes(change);
+    }
+
+    @Override
+    public boolean isMemoryShort() {
+        return queue.isHalfFull();
+    }
+
+    /// Lost copies are only counted: the warning would say that the Device's messages were lost.
+    @Override
+    public void onMessagesLost(long count, String reason) {}
+}

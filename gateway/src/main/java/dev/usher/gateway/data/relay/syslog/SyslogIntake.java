@@ -1,0 +1,130 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import io.netty.buffer.ByteBuf;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Puts the messages that the framer finds on one connection into its backlogs, as far as they have room, and counts
+/// them once for each read. *Confined to one event loop.*
+final class SyslogIntake implements SyslogFramer.Sink {
+    /// What a connection may add to its queue after the last read that was asked for, even when memory is exhausted.
+    private static final int OVERRUN_BYTES_MAX = 128 << 10;
+
+    private static final int MESSAGES_PER_ROOM_CHECK = 256;
+
+    final SyslogFramer framer;
+
+    private final TcpRelayCallbacks callbacks;
+    private final MessageAccounting accounting;
+    private final SyslogFrameWriter writer;
+    private final SyslogBacklogs backlogs;
+    private final BooleanSupplier readWhileFull;
+    private SyslogCopy.@Nullable Sink copy;
+    private long waitingBytesBeforeRead;
+    private int uncountedMessages;
+    private int uncountedDrops;
+    private int uncountedMalformed;
+    private int reportedHeldBytes;
+
+    /// @param readWhileFull whether the Device is read only so that what is lost is counted
+    SyslogIntake(
+            TcpRelayCallbacks callbacks,
+            MessageAccounting accounting,
+            SyslogFrameWriter writer,
+            SyslogBacklogs backlogs,
+            BooleanSupplier readWhileFull) {
+        this.callbacks = callbacks;
+        this.accounting = accounting;
+        this.writer = writer;
+        this.backlogs = backlogs;
+        this.readWhileFull = readWhileFull;
+        this.framer = new SyslogFramer(
+                writer.settings.framing(), writer.settings.messageBytesMax(), callbacks.allocator(), this);
+    }
+
+    void copyTo(SyslogCopy.@Nullable Sink sink) {
+        copy = sink;
+    }
+
+    /// Called before a read that the gateway has asked for.
+    void onReadWanted() {
+        waitingBytesBeforeRead = backlogs.waitingBytes();
+    }
+
+    /// To be called before the framer runs.
+    void chooseReceivers() {
+        if (hasRoom()) {
+            backlogs.chooseReceivers();
+        } else {
+            backlogs.clearReceivers();
+        }
+    }
+
+    /// Pausing is not always enough to keep the limits: Netty reads a socket to its end once the peer has closed.
+    private boolean hasRoom() {
+        boolean overrun = backlogs.waitingBytes() - waitingBytesBeforeRead >= OVERRUN_BYTES_MAX;
+        return !(overrun && callbacks.isMemoryExhausted() || readWhileFull.getAsBoolean());
+    }
+
+    @Override
+    public void onMessage(ByteBuf in, int start, int length, boolean truncated) {
+        if (copy != null) {
+            copy.offer(in, start, length, framer.countsOctets());
+        }
+        // With its origin a tiny message is many times as long, so one read can add much.
+        if (++uncountedMessages % MESSAGES_PER_ROOM_CHECK == 0 && !hasRoom()) {
+            backlogs.clearReceivers();
+        }
+        int receivers = backlogs.receivers();
+        // It stays counted as dropped also if no buffer can be allocated.
+        uncountedDrops++;
+        if (receivers == 0) {
+            return;
+        }
+        int followingBytes = in.writerIndex() - start - length;
+        int cutBytes = writer.write(
+                new SyslogFrameWriter.Message(in, start, length),
+                framer.countsOctets(),
+                backlogs.nextQueue(),
+                receivers == 1 ? followingBytes : followingBytes / receivers);
+        uncountedDrops--;
+        if (truncated || cutBytes > 0) {
+            onDiscarded(cutBytes, 0);
+            accounting.count(Outcome.TRUNCATED, 1);
+            callbacks.onMessageTruncated();
+        }
+    }
+
+    @Override
+    public void onDiscarded(long bytes, int messages) {
+        accounting.listener().discardedBytes.add(bytes);
+        uncountedMessages += messages;
+        uncountedMalformed += messages;
+        callbacks.onMessagesLost(messages, "a length was malformed, or its message did not follow");
+    }
+
+    int uncountedMessages() {
+        return uncountedMessages;
+    }
+
+    /// To be called after the framer has run. Returns whether any message that it holds began with that run.
+    boolean countReceived(int bytes, long nowNanos) {
+        boolean began = uncountedMessages > 0 || reportedHeldBytes == 0;
+        accounting.count(Outcome.RECEIVED, uncountedMessages);
+        if (bytes > 0 || uncountedMessages > 0) {
+            callbacks.onReceived(bytes, uncountedMessages, nowNanos);
+        }
+        accounting.count(Outcome.DROPPED, uncountedDrops + uncountedMalformed);
+        callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
+        uncountedMessages = 0;
+        uncountedDrops = 0;
+        uncountedMalformed = 0;
+        callbacks.addBufferedBytes(framer.heldBytes() - reportedHeldBytes);
+        reportedHeldBytes = framer.heldBytes();
+        return began;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import dev.usher.gateway.data.relay.socket.NamedHostConnections;
+import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.tcp.TcpPeer;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.epoll.EpollChannelOption;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The [StreamSocket] of a Netty channel. *Confined to one event loop.*
+public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
+    /// The kernel takes little more than it can send, so that a slow Director's progress can be seen.
+    private static final long UNSENT_BYTES_MAX = 256 << 10;
+
+    private final TcpPeer peer = new TcpPeer(this);
+    private final StreamSocket.Listener listener;
+    private final Dialer dialer;
+    private final Function<Throwable, RejectionCause> onInternalError;
+    private State state = State.CONNECTING;
+
+    private enum State {
+        CONNECTING,
+        OPEN,
+        CLOSED,
+        RESET
+    }
+
+    /// Opens the channel.
+    public interface Dialer {
+        /// @param done gets null once `peer` can be used, or why it cannot
+        void connect(TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
+    }
+
+    public SyslogSocket(
+            StreamSocket.Listener listener, Dialer dialer, Function<Throwable, RejectionCause> onInternalError) {
+        this.listener = listener;
+        this.dialer = dialer;
+        this.onInternalError = onInternalError;
+    }
+
+    @Override
+    public void open() {
+        dialer.connect(peer, failure -> {
+            if (state == State.CLOSED) {
+                peer.close();
+            } else if (state == State.RESET) {
+                peer.reset();
+            } else if (failure != null) {
+                listener.onConnectFailed(failure.cause(), failure.reason());
+            } else {
+                state = State.OPEN;
+                peer.channel().config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);
+                listener.onConnected();
+                // A PROXY header waits for this if no message was written.
+                peer.flush();
+            }
+        });
+    }
+
+    @Override
+    public boolean hasOutdatedAddress() {
+        return NamedHostConnections.isOutdated(peer.channel());
+    }
+
+    @Override
+    public boolean isWritable() {
+        return peer.isWritable();
+    }
+
+    @Override
+    public void write(ByteBuf data) {
+        peer.write(data);
+        peer.flush();
+    }
+
+    @Override
+    public void endOutput(Runnable then) {
+        peer.flush();
+        peer.endOutput(then);
+    }
+
+    @Override
+    public boolean isFinished() {
+        return peer.isFinished();
+    }
+
+    @Override
+    public boolean canProbe() {
+        return peer.canProbe();
+    }
+
+    @Override
+    public boolean probe() {
+        return peer.probe();
+    }
+
+    @Override
+    public StreamSocket.Delivery delivery() {
+        return peer.delivery();
+    }
+
+    @Override
+    public void close() {
+        state = State.CLOSED;
+        peer.close();
+    }
+
+    @Override
+    public void reset() {
+        state = State.RESET;
+        peer.reset();
+    }
+
+    @Override
+    public void onData(ByteBuf data) {
+        int bytes = data.readableBytes();
+        data.release();
+        listener.onData(bytes);
+    }
+
+    @Override
+    public void onWritable() {
+        listener.onWritable();
+    }
+
+    @Override
+    public void onInputEnd() {
+        if (state == State.CONNECTING) {
+            // The TLS handshake would wait for its timeout.
+            peer.channel().close();
+        } else {
+            listener.onInputEnd();
+        }
+    }
+
+    /// While it is connecting, the result of that reports a failure of the Director.
+    @Override
+    public void onBroken(Throwable error) {
+        if (!NetworkErrorDetector.causedByPeer(error)) {
+            listener.onBroken(onInternalError.apply(error), "an error of the gateway");
+        } else if (state == State.OPEN) {
+            listener.onBroken(RejectionCause.DIRECTOR_RESET, String.valueOf(error.getMessage()));
+        }
+    }
+}
