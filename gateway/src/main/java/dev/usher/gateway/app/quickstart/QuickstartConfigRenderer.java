@@ -95,7 +95,7 @@ record QuickstartConfigRenderer(
                         quoted(installation.resolve("update")));
     }
 
-    /// API request body that creates Director `number`.
+    /// API request body that creates Director `number`. No listener here uses `syslog_udp`, but scripts may.
     JsonObject directorJson(int number) {
         int syslog = ports.directorSyslog(number);
         return new JsonObject()
@@ -274,10 +274,11 @@ record QuickstartConfigRenderer(
                     target: {cluster: quickstart, service: syslog}
                   - name: syslog-udp
                     protocol: udp
+                    director_protocol: tcp
                     address: "127.0.0.1:%1$d"
                     token: not_required
                     spool: {size: 1GiB}
-                    target: {cluster: quickstart, service: syslog_udp}
+                    target: {cluster: quickstart, service: syslog}
                 """.formatted(ports.syslog());
     }
 

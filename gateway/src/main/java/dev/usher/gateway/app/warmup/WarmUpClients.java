@@ -63,7 +63,8 @@ final class WarmUpClients implements AutoCloseable {
     CompletableFuture<Void> sendRound(WarmUpListener listener, int port, boolean isLong) throws IOException {
         int writes = isLong ? LONG_WRITES : SHORT_WRITES;
         var address = new InetSocketAddress(WarmUpDirector.ADDRESS, port);
-        if (listener.traffic() == WarmUpListener.Traffic.UDP) {
+        if (listener.traffic() == WarmUpListener.Traffic.UDP
+                || listener.traffic() == WarmUpListener.Traffic.UDP_TO_TCP) {
             sendDatagrams(address, writes);
             return CompletableFuture.runAsync(() -> {}, netty.eventLoops());
         }

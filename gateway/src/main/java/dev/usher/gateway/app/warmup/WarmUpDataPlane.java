@@ -100,10 +100,11 @@ final class WarmUpDataPlane implements AutoCloseable {
         return GatewayConfiguration.parse("warm-up", yaml, folder, _ -> null).value();
     }
 
+    /// No check runs. With the default `tcp` check, replayed datagrams would stay in doubt for a minute.
     private String cluster(String name, String accepted) throws IOException, InterruptedException {
         var digest = TokenDigest.of(Sha256.create().digest(accepted.getBytes(US_ASCII)));
         return """
-    {name: %1$s, type: pool, directors: [
+    {name: %1$s, type: pool, health: {check: http, service: http}, directors: [
       {name: %1$s-1, address: 127.0.0.1, services: %2$s},
       {name: %1$s-2, address: 127.0.0.1, services: %3$s},
       {name: %1$s-3, address: 127.0.0.1, services: %4$s}],

@@ -14,7 +14,8 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
         HTTP,
         TCP,
         SYSLOG,
-        UDP
+        UDP,
+        UDP_TO_TCP
     }
 
     /// Together they run the code of all kinds.
@@ -25,13 +26,14 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
             new WarmUpListener(Traffic.SYSLOG, true, false),
             new WarmUpListener(Traffic.SYSLOG, false, true),
             new WarmUpListener(Traffic.UDP, false, false),
-            new WarmUpListener(Traffic.UDP, false, true));
+            new WarmUpListener(Traffic.UDP, false, true),
+            new WarmUpListener(Traffic.UDP_TO_TCP, false, true));
 
     static WarmUpListener like(ListenerSettings real) {
         var traffic = switch (real.protocol()) {
             case HttpListenerSettings _ -> Traffic.HTTP;
             case TcpListenerSettings tcp -> tcp.syslog() == null ? Traffic.TCP : Traffic.SYSLOG;
-            case UdpListenerSettings _ -> Traffic.UDP;
+            case UdpListenerSettings udp -> udp.sendsDatagrams() ? Traffic.UDP : Traffic.UDP_TO_TCP;
         };
         return new WarmUpListener(traffic, real.tls() != null, real.protocol().spool() != null);
     }
@@ -45,6 +47,10 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
             case TCP -> "protocol: tcp, token: not_required, target: {cluster: %s, service: tcp}";
             case SYSLOG -> "protocol: tcp, framing: auto, token: not_required, target: {cluster: %s, service: tcp}";
             case UDP -> "protocol: udp, token: not_required, target: {cluster: %s, service: udp}";
+            // No Device ends its connection, and the warm-up waits for the last confirmation.
+            case UDP_TO_TCP ->
+                "protocol: udp, director_protocol: tcp, messages: {confirm_interval: 100ms}, token: not_required,"
+                        + " target: {cluster: %s, service: tcp}";
         };
         keys = keys.formatted(spool ? "spooled" : "direct");
         if (tls) {
@@ -58,6 +64,8 @@ public record WarmUpListener(Traffic traffic, boolean tls, boolean spool) {
 
     @Override
     public String toString() {
-        return traffic.name().toLowerCase(Locale.ROOT) + (tls ? "-tls" : "") + (spool ? "-spool" : "");
+        return traffic.name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + (tls ? "-tls" : "")
+                + (spool ? "-spool" : "");
     }
 }
