@@ -561,7 +561,7 @@
         <tests.included>soak</tests.included>
         <tests.excluded />
         <tests.compiler />
-        <tests.integration.parallelism>2</tests.integration.parallelism>
+        <tests.integration.parallelism>4</tests.integration.parallelism>
       </properties>
     </profile>
   </profiles>

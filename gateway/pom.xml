@@ -184,6 +184,29 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
+          <executions>
+            <execution>
+              <!-- Gateways and sidecars of tests start from the same AOT cache as those of users. -->
+              <id>startup-cache</id>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <phase>pre-integration-test</phase>
+              <configuration>
+                <executable>${project.basedir}/bin/usher</executable>
+                <commandlineArgs>prepare</commandlineArgs>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -276,21 +299,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
-            <executions>
-              <execution>
-                <!-- Gateways and sidecars of tests start from the same AOT cache as those of users. -->
-                <id>startup-cache</id>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <phase>pre-integration-test</phase>
-                <configuration>
-                  <executable>${project.basedir}/bin/usher</executable>
-                  <commandlineArgs>prepare</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -324,6 +332,10 @@
       <id>soak</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>

@@ -58,6 +58,7 @@ class ScenariosIT {
     }
 
     @Test
+    @Tag("devices")
     void devicesMeasuresSpeedAndLossOfEveryProxy() throws IOException, InterruptedException {
         Devices.run(options(SHORTEST));
 

@@ -75,6 +75,7 @@ class OpenFilesIT {
 
     @Test
     @Tag("soak")
+    @Tag("devices")
     void aDeviceWithSpreadHasAFileForEachDirector() throws IOException {
         start(SYSLOG + ", spread: true");
 
@@ -86,6 +87,7 @@ class OpenFilesIT {
 
     @Test
     @Tag("soak")
+    @Tag("devices")
     void udpSessionsLeaveTheFilesOfAdmittedDevicesAlone() throws IOException {
         start(SYSLOG, "protocol: udp");
         var devices = connect(DEVICES);
@@ -102,6 +104,7 @@ class OpenFilesIT {
 
     @Test
     @Tag("soak")
+    @Tag("devices")
     void aRaisedLimitHoldsWithoutARestart() throws IOException {
         var gateway = start(SYSLOG);
         connect(DEVICES);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Kills, stops and drains Directors under load for half a minute, and checks that no answered event is
 /// lost or doubled. Logs, received events and access log stay in `target/failover`.
 @Isolated("loads the machine")
+@Tag("failures")
 class FailoverIT {
 
     private static final int AGENT_COUNT = 32;
@@ -23,7 +24,7 @@ class FailoverIT {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     @Test
-    @Tag("soak")
+    @Tag("full")
     void noAnsweredEventIsLostOrDoubled() throws IOException {
         runWithPolicy("least_requests");
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Updates the Directors of a real quickstart in the console.
 @Isolated("gives a Director three seconds to start")
 @Tag("soak")
+@Tag("rollouts")
 class ConsoleRolloutIT extends BrowserTestCase {
 
     @Test

@@ -3,7 +3,7 @@ package dev.usher.foundation.time;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Lets gateways and sidecars of tests start from the AOT cache of `usher prepare`, which `-Pfull` runs before them.
+/// Lets gateways and sidecars of tests start from the AOT cache of `usher prepare`, which `-Pfull` and `-Psoak` run.
 public final class AotCacheFlags {
 
     private AotCacheFlags() {}

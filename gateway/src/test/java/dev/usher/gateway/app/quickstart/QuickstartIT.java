@@ -60,7 +60,7 @@ class QuickstartIT {
         launcher = Files.createSymbolicLink(folder.resolve("usher"), copy.resolve("bin/usher"));
     }
 
-    /// `-Pfull` has trained it already. Without one, as with `-Psoak`, the first quickstart does that.
+    /// Maven has trained it already. Without one, the first quickstart does that.
     private static void copyServiceCache(Path from, Path to) throws IOException {
         try (var caches = Files.newDirectoryStream(from, "usher-*.aot")) {
             for (var cache : caches) {

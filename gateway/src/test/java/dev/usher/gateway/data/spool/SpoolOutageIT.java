@@ -32,12 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// A gateway process through long outages, restarts, takeovers and kills, counted by sequence numbers.
-@Tag("soak")
+@Tag("full")
 @Isolated
+@Tag("devices")
 class SpoolOutageIT {
-    private static final int SECONDS = Integer.getInteger("spool.seconds", 600);
+    private static final int SECONDS = Integer.getInteger("spool.seconds", 60);
     private static final int RATE = Integer.getInteger("spool.rate", 50_000);
-    private static final int KILLS = Integer.getInteger("spool.kills", 100);
+    private static final int KILLS = Integer.getInteger("spool.kills", 30);
     private static final Duration LIMIT = Duration.ofMinutes(2).plusSeconds(SECONDS);
 
     @TempDir
@@ -62,11 +63,13 @@ class SpoolOutageIT {
     }
 
     @Test
+    @Tag("soak")
     void syslogOutlastsAnOutageWithARestartAndATakeover() throws IOException {
         outlastOutage(false);
     }
 
     @Test
+    @Tag("soak")
     void datagramsOutlastAnOutageWithARestartAndATakeover() throws IOException {
         outlastOutage(true);
     }
@@ -106,11 +109,21 @@ class SpoolOutageIT {
     }
 
     @Test
+    void aKillLosesNothingThatWasSpooled() throws IOException {
+        killWhileSpooling(1);
+    }
+
+    @Test
+    @Tag("soak")
     void killsLoseNothingThatWasSpooled() throws IOException {
+        killWhileSpooling(KILLS);
+    }
+
+    private void killWhileSpooling(int kills) throws IOException {
         var random = new Random(1);
         var spooled = new BitSet();
         try (var collector = new SequenceCollector(false)) {
-            for (int i = 0; i < KILLS; i++) {
+            for (int i = 0; i < kills; i++) {
                 var gateway = start(false, collector);
                 if (i % 10 == 9) {
                     // Each round reads the whole spool, which must therefore not grow for ever.

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Defines all failure scenarios in their order. The estate must be healthy before each victim, and become
@@ -25,12 +24,6 @@ final class FailureScenarios {
     private static final Duration LONG_HOLD = Duration.ofSeconds(7);
 
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(90);
-
-    /// One of each kind: killed process, hanging process, partition, restart of all sidecars, packet loss.
-    private static final Set<String> REPRESENTATIVE = Set.of(
-            "Director and sidecar killed",
-            "Director and sidecar hang",
-            "network partition with a gateway on each side");
 
     private final NamespaceEstate estate;
     private final NamespaceNetwork network;
@@ -59,17 +52,6 @@ final class FailureScenarios {
                         packetLosses())
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    /// The scenarios for a run of a few minutes.
-    List<FailureScenario> representative() {
-        var selected = all().stream()
-                .filter(scenario -> REPRESENTATIVE.contains(scenario.name()))
-                .toList();
-        if (selected.size() != REPRESENTATIVE.size()) {
-            throw new IllegalStateException("scenarios: " + selected + " (expected: " + REPRESENTATIVE + ")");
-        }
-        return selected;
     }
 
     private List<FailureScenario> processFailures() {

@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests the permanent loss of two of three Directors.
-@Isolated("loads the machine")
 @Tag("soak")
+@Tag("failures")
 class LostMajorityIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -7,18 +7,20 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.ParsedAccessLog;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs [FailureScenarios] under traffic and checks that each has only its expected effects. The logs of
 /// all processes stay in `target/namespace-estate`. Needs root.
-@Isolated("loads the machine")
+@Tag("failures")
+@Order(1)
+@Execution(ExecutionMode.CONCURRENT)
 class NamespaceEstateIT {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -28,16 +30,6 @@ class NamespaceEstateIT {
     @ValueSource(ints = {3, 5})
     @Tag("soak")
     void everyFailureHasOnlyItsExpectedEffects(int size) {
-        runScenarios(size, FailureScenarios::all);
-    }
-
-    @Test
-    @Tag("soak")
-    void oneFailureOfEachKindHasOnlyItsExpectedEffects() {
-        runScenarios(3, FailureScenarios::representative);
-    }
-
-    private static void runScenarios(int size, Function<FailureScenarios, List<FailureScenario>> selection) {
         var folder = Path.of("target", "namespace-estate", Integer.toString(size));
         try (var estate = new NamespaceEstate(folder, CoordinationSecurity.TLS, size, 0)) {
             estate.start();
@@ -47,7 +39,7 @@ class NamespaceEstateIT {
                     () -> estate.allHealthyFor(Ticker.system().epochMillis(), ScenarioRunner.STABLE_TIME));
             try (var traffic = estate.startTraffic()) {
                 var runner = new ScenarioRunner(estate, traffic);
-                var scenarios = selection.apply(new FailureScenarios(estate));
+                var scenarios = new FailureScenarios(estate).all();
                 var runs = runner.runAll(scenarios);
                 var events = traffic.stop();
                 NamespaceEstate.GATEWAYS.forEach(

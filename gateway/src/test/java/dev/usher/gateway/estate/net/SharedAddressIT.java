@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("asserts times")
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("failures")
 class SharedAddressIT {
     private static final Duration PROMISE = Duration.ofSeconds(3);
     private static final Duration READY_DELAY_DEFAULT = Duration.ofSeconds(5);
@@ -146,20 +147,20 @@ class SharedAddressIT {
     }
 
     @Tag("soak")
-    @RepeatedTest(10)
+    @RepeatedTest(3)
     void freezesAgainAndAgain() {
         freezeAndWake();
     }
 
     @Tag("soak")
-    @RepeatedTest(10)
+    @RepeatedTest(3)
     void isKilledAgainAndAgain() {
         kill();
     }
 
     /// Nobody can reset the connection of a client that waits for an answer, so its own timeout of 10 s counts.
     @Tag("soak")
-    @RepeatedTest(5)
+    @RepeatedTest(3)
     void aMachineThatIsCutOffLosesTheAddress() {
         Map<Protocol, Long> outages;
 

@@ -15,15 +15,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// Interrupts rollouts of five Directors behind two gateways at every phase of every step, and by faults that take
 /// long.
 @Tag("soak")
-@Isolated
+@Tag("rollouts")
+@Order(1)
 class InterruptedRolloutIT {
     private static final System.Logger LOG = System.getLogger(InterruptedRolloutIT.class.getName());
     private static final String CLUSTER = "west";

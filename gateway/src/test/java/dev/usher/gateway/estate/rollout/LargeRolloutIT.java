@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Tests rollouts of the largest cluster, and of several clusters at once, behind two gateways on PostgreSQL.
 @Tag("soak")
 @Isolated
+@Tag("rollouts")
 class LargeRolloutIT {
     @Test
     void aClusterOf15IsUpdated(@TempDir Path folder) throws Exception {

@@ -11,16 +11,17 @@ import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Aborts and undoes rollouts of three Directors behind two gateways, in every phase of every step.
 @Tag("soak")
-@Isolated
+@Tag("rollouts")
+@Order(1)
 class ReversedRolloutIT {
     private static final String CLUSTER = "west";
 

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests rollouts of five Directors behind two gateways on PostgreSQL: a plain one, and the most important faults.
 @Tag("full")
-@Isolated
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("rollouts")
+@Order(1)
 class RolloutUnderLoadIT {
     private static final String CLUSTER = "west";
 
@@ -101,7 +101,6 @@ class RolloutUnderLoadIT {
     }
 
     @Test
-    @Tag("soak")
     void successorsContinueAfterAFrozenAndAfterAKilledCoordinator() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();

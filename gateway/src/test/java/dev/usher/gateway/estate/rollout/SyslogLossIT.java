@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// frozen, drained and updated, and compares what the Directors recorded with what was sent.
 @Tag("full")
 @Isolated
+@Tag("devices")
 class SyslogLossIT {
     private static final String CLUSTER = "west";
     private static final String CLUSTER_PATH = "/api/v1/clusters/" + CLUSTER;

@@ -14,11 +14,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests rollouts that the `update` section starts, with three Directors behind one gateway on SQLite.
 @Tag("soak")
-@Isolated
+@Tag("rollouts")
 class TriggeredRolloutIT {
     private static final String CLUSTER = "west";
 

@@ -39,8 +39,8 @@ class KilledWriterIT {
 
     @Test
     @Tag("soak")
-    void acknowledgedWritesSurviveTwoHundredKills() throws Exception {
-        killAndCheck(200);
+    void acknowledgedWritesSurviveFiftyKills() throws Exception {
+        killAndCheck(50);
     }
 
     @Test

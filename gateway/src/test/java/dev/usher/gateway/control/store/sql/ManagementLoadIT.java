@@ -31,11 +31,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Measures how a busy management API slows down the data plane of its gateway, with 1,000 Directors, 60
 /// clusters and 1,000,000 activity log entries. Rounds without and with API load alternate; it prints their
 /// medians.
 @Tag("soak")
+@Isolated("asserts times")
 class ManagementLoadIT {
 
     private static final int ROUNDS = 5;

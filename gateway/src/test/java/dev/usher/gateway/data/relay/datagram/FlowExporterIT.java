@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Exporters that send their sampling rate in one domain and their flows in another. The hash gives the Device to `a`.
+@Tag("devices")
 class FlowExporterIT extends UdpFixture {
     private static final String TEMPLATE = set(0, "0100 0001 0008 0004");
     private static final String DATA = set(256, "0a000001");

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors that end their output first, and pauses of either side. The gateway takes the Directors in turn.
+@Tag("devices")
 class SyslogConfirmationIT {
     private final SocketDirector first = new SocketDirector("director-1");
     private final SocketDirector second = new SocketDirector("director-2");

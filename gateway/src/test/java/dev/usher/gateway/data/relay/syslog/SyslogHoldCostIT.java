@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the empty connection must not cost collectors that work, drains, reloads, and messages beside a harmful one.
 @Order(1)
+@Tag("devices")
 class SyslogHoldCostIT extends HoldCheckScenario {
     @Test
     @Tag("soak")

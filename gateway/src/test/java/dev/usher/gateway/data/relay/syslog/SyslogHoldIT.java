@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Closes that look like confirmations and are none.
 @Order(1)
+@Tag("devices")
 class SyslogHoldIT extends HoldCheckScenario {
     @Test
     void aSpoolOutlastsAProxyWithoutItsCollector() throws IOException {

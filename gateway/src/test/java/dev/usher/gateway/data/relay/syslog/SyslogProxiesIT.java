@@ -18,13 +18,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Real proxies at their defaults as Directors, in front of real collectors that are down, hang, and are restarted.
 @Tag("soak")
+@Tag("devices")
+@Order(1)
+@Execution(ExecutionMode.CONCURRENT)
 class SyslogProxiesIT {
     private static final Duration OUTAGE = Duration.ofSeconds(40);
     private static final Duration GAP = Duration.ofMillis(200);
