@@ -64,7 +64,7 @@
     <tests.excluded>full | soak</tests.excluded>
     <tests.included />
     <tests.jvm />
-    <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -Psoak has it. -->
+    <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- Every buffer is tracked. A report says where it was made; to see its last uses too, raise targetRecords in tests.jvm. -->
     <tests.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</tests.leaks>
@@ -560,8 +560,6 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />
-        <tests.compiler />
-        <tests.integration.parallelism>4</tests.integration.parallelism>
       </properties>
     </profile>
   </profiles>

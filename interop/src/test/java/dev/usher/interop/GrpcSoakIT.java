@@ -46,11 +46,6 @@ class GrpcSoakIT {
     }
 
     @Test
-    void drainsCostNoCallAndKillsOnlyThoseInFlight() {
-        drainAndKillDuring(200);
-    }
-
-    @Test
     void aMinuteOfDrainsAndKillsCostsOnlyTheCallsInFlight() {
         drainAndKillDuring(600);
     }

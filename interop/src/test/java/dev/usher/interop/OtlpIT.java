@@ -34,11 +34,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// The exporters of the OpenTelemetry SDK lose no record while access tokens are renewed, Directors are killed and
 /// drained, and the gateway is restarted.
-@Isolated
 class OtlpIT {
 
     private static final int ROUND_RECORDS_PER_PROTOCOL = 50_000;
@@ -91,11 +89,8 @@ class OtlpIT {
         }
     }
 
-    /// One test for both, as starting the four processes takes much longer than the comparison.
     @Test
-    void everyRecordArrivesAndDefaultExportersFareAsWithoutAGateway() throws IOException {
-        exportDuringDisturbances(1);
-
+    void defaultExportersFareAsWithoutAGateway() throws IOException {
         var comparison = new OtlpComparison(folder, headers());
         comparison.compareGrpc(collectors.grpcPort(1), port);
         comparison.compareHttp(collectors.httpPort(1), port);

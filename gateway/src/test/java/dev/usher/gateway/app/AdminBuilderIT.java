@@ -98,7 +98,6 @@ class AdminBuilderIT {
     }
 
     @Test
-    @Tag("soak")
     void aWrongHttp2PrefaceIsNotLogged() throws IOException {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         try (var gateway = gateway()) {

@@ -19,6 +19,7 @@ class SingleAttemptTest {
     @ValueSource(
             strings = {
                 ".ci/run",
+                ".ci/soak",
                 "pom.xml",
                 "membership/pom.xml",
                 "gateway/pom.xml",

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The later drain or undrain wins at both gateways and at the sidecar, which is connected to the first gateway only.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 class DrainsAtTwoGatewaysIT {
 
@@ -45,7 +45,6 @@ class DrainsAtTwoGatewaysIT {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("soak")
     void releasedSidecarsFollowTheLaterCommand(Release release) throws SQLException {
         start(release);
 
@@ -54,7 +53,6 @@ class DrainsAtTwoGatewaysIT {
     }
 
     @Test
-    @Tag("soak")
     void anUnsavedDrainReachesTheOtherGatewayByTheRosterUntilALaterUndrain() throws SQLException {
         start(null);
         first.cutFromStore();
@@ -69,7 +67,6 @@ class DrainsAtTwoGatewaysIT {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("soak")
     void laterCommandsAtAReleasedGatewayWin(Release release) throws SQLException {
         second.start(release);
         second.awaitReady();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the first user of gateways that share a store and have no configured users.
-@Tag("full")
+@Tag("soak")
 class SharedFirstUserIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

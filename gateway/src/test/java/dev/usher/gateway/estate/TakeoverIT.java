@@ -70,6 +70,7 @@ class TakeoverIT {
     }
 
     @Test
+    @Tag("soak")
     void aRevocationAfterTwoTakeoversEndsRequestsOfTheFirstProcess() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             var first = gateway.takeOver();

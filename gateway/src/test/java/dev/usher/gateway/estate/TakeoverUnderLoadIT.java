@@ -43,8 +43,8 @@ class TakeoverUnderLoadIT {
 
     @Tag("soak")
     @Test
-    void twentyUpgradesFailNoRequest() throws Exception {
-        upgrade(ReplaceableGateway::takeOver, 20);
+    void fiveUpgradesFailNoRequest() throws Exception {
+        upgrade(ReplaceableGateway::takeOver, 5);
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.AotCacheFlags;
-import dev.usher.gateway.app.Usher;
-import dev.usher.membership.app.SidecarMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +63,7 @@ public final class JavaProcess implements AutoCloseable {
         command.add("-XX:TieredStopAtLevel=1");
         var classPath = System.getProperty("java.class.path");
         var jar = Path.of("target", "usher.jar").toAbsolutePath().toString();
-        if ((main == Usher.class || main == SidecarMain.class) && classPath.contains(jar)) {
+        if (classPath.contains(jar)) {
             command.addAll(AotCacheFlags.ifTrained());
             classPath = jar + File.pathSeparator + classPath;
         }

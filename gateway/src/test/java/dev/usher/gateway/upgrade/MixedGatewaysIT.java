@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs released gateways, built from their commits, beside today's on one PostgreSQL that the release has filled.
-@Tag("full")
+@Tag("soak")
 @Isolated("asserts how soon changes are in force")
 class MixedGatewaysIT {
 
@@ -66,7 +66,6 @@ class MixedGatewaysIT {
     }
 
     @Test
-    @Tag("soak")
     void theSecondReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
         serveBesideAndTakeOver(Release.C3BDC7BB);
     }
@@ -108,7 +107,6 @@ class MixedGatewaysIT {
     }
 
     @Test
-    @Tag("soak")
     void aSettingThatARunningGatewayCannotReadIsRefusedUntilItIsUpgraded() throws Exception {
         var old = install(Release.D903F89, "old");
         var database = restore(old);

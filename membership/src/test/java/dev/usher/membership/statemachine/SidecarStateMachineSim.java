@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,7 +46,17 @@ class SidecarStateMachineSim {
 
     @Test
     void noScheduleViolatesARule() {
-        for (long seed = 0; seed < SCHEDULES; seed++) {
+        simulate(SCHEDULES / 5);
+    }
+
+    @Test
+    @Tag("soak")
+    void noneOfManySchedulesViolatesARule() {
+        simulate(SCHEDULES);
+    }
+
+    private void simulate(int schedules) {
+        for (long seed = 0; seed < schedules; seed++) {
             assertThat(findViolation(seed, StateMachineMutant.NONE))
                     .as("seed " + seed)
                     .isNull();

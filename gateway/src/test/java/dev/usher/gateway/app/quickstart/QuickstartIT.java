@@ -56,13 +56,13 @@ class QuickstartIT {
                 source.resolve("target/usher.jar"),
                 copy.resolve("target/usher.jar"),
                 StandardCopyOption.COPY_ATTRIBUTES);
-        copyServiceCache(source.resolve("target"), copy.resolve("target"));
+        copyCaches(source.resolve("target"), copy.resolve("target"));
         launcher = Files.createSymbolicLink(folder.resolve("usher"), copy.resolve("bin/usher"));
     }
 
-    /// Maven has trained it already. Without one, the first quickstart does that.
-    private static void copyServiceCache(Path from, Path to) throws IOException {
-        try (var caches = Files.newDirectoryStream(from, "usher-*.aot")) {
+    /// Maven has trained them already. Without them, the first quickstart does that.
+    private static void copyCaches(Path from, Path to) throws IOException {
+        try (var caches = Files.newDirectoryStream(from, "*.{aot,aot.jar}")) {
             for (var cache : caches) {
                 Files.copy(cache, to.resolve(cache.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
@@ -160,7 +160,6 @@ class QuickstartIT {
 
     /// The training calls an API over TLS with the small jar of commands. If it fails, commands are merely slow.
     @Test
-    @Tag("soak")
     void commandsGetTheirStartupCache() throws Exception {
         var prepare = new ProcessBuilder(launcher.toString(), "prepare")
                 .redirectErrorStream(true)

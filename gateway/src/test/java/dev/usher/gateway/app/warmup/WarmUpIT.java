@@ -77,7 +77,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("full")
     void aGatewayStartsAlthoughItsWarmUpFails() {
         try (var gateway = start(folder.resolve("missing"), "").awaitReady()) {
             assertThat(gateway.process().output()).contains("warm-up not finished", "NoSuchFileException");
@@ -85,7 +85,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("full")
     void theSettingTurnsItOff() {
         try (var gateway = start(folder, ", warm_up: false").awaitReady()) {
             assertThat(gateway.process().output()).doesNotContain("warmed up", "warm-up");

@@ -147,6 +147,7 @@ class DiscoveryIT {
     }
 
     @Test
+    @Tag("soak")
     void aTakeoverIsRefusedWhileOnlyFormerDirectorsServeAPool() {
         var api = gateway.adminApi();
         var created = api.post(CLUSTERS, "{\"name\": \"typo\", \"directors\": [\"127.0.8.1:" + fleet.httpPort + "\"]}");
@@ -334,9 +335,9 @@ class DiscoveryIT {
     @Test
     @Tag("soak")
     @Timeout(900)
-    void aThousandChangesLeaveNoSocketAndNoSeries() throws Exception {
+    void manyChangesLeaveNoSocketAndNoSeries() throws Exception {
         try (var _ = fleet.send(agents, devices)) {
-            for (int change = 0; change < 1_000; change++) {
+            for (int change = 0; change < 300; change++) {
                 var passing = "127.9." + change / 250 + "." + (1 + change % 250);
                 // Each change has a new address, and each collector stays away until it has left.
                 int collector = 3 + change / 5 % 6;

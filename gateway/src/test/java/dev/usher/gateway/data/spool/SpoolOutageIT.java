@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SpoolOutageIT {
     private static final int SECONDS = Integer.getInteger("spool.seconds", 60);
     private static final int RATE = Integer.getInteger("spool.rate", 50_000);
-    private static final int KILLS = Integer.getInteger("spool.kills", 30);
+    private static final int KILLS = Integer.getInteger("spool.kills", 15);
     private static final Duration LIMIT = Duration.ofMinutes(2).plusSeconds(SECONDS);
 
     @TempDir

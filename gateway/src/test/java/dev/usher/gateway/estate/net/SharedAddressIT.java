@@ -123,6 +123,7 @@ class SharedAddressIT {
 
     @Test
     @Order(3)
+    @Tag("soak")
     void aGatewayThatStopsGivesUpTheAddressFirstAndAnswersTheRequestsThatItHas() throws Exception {
         var gateway = estate.gateway(master);
         try (var waiting = estate.connectHttp();

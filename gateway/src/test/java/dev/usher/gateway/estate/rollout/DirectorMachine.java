@@ -27,6 +27,9 @@ final class DirectorMachine implements AutoCloseable {
         RELEASE_DIR
     }
 
+    private static final List<String> JVM_FLAGS =
+            List.of("-Xmx48m", "-XX:-UsePerfData", "-Dvertx.disableDnsResolver=true");
+
     /// The Director holds the lock while it runs. A fault strikes when the old one has stopped.
     private static final String INSTALL = """
             cd "$(dirname "$0")"
@@ -102,21 +105,13 @@ final class DirectorMachine implements AutoCloseable {
     }
 
     void addRelease(String version) {
+        var command = String.join("' '", JavaProcess.command(JVM_FLAGS, VersionedDirector.class));
         var script = """
                 #!/bin/sh
                 cd '%s'
                 echo $$ > pid
-                exec '%s/bin/java' -Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \\
-                    -Dio.netty.jfr.enabled=false -Dvertx.disableDnsResolver=true \\
-                    -cp '%s' %s "$PWD" %d %s %d >> director.log 2>&1
-                """.formatted(
-                        folder,
-                        System.getProperty("java.home"),
-                        System.getProperty("java.class.path"),
-                        VersionedDirector.class.getName(),
-                        port,
-                        version,
-                        syslogPort);
+                exec '%s' "$PWD" %d %s %d >> director.log 2>&1
+                """.formatted(folder, command, port, version, syslogPort);
         var file = EstateFiles.write(folder.resolve("releases/" + version + "/director"), script);
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }

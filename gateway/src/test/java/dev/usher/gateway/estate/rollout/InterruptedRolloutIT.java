@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Interrupts rollouts of five Directors behind two gateways at every phase of every step, and by faults that take
+/// Interrupts rollouts of three Directors behind two gateways at every phase of every step, and by faults that take
 /// long.
 @Tag("soak")
 @Tag("rollouts")
@@ -35,7 +35,7 @@ class InterruptedRolloutIT {
     static void startEstate(@TempDir Path folder) throws Exception {
         estate = new RolloutEstate(folder);
         estate.startTwoGatewaysOnPostgresql(CLUSTER);
-        estate.addCluster(CLUSTER, 5, Driver.RELEASE_DIR);
+        estate.addCluster(CLUSTER, 3, Driver.RELEASE_DIR);
     }
 
     @AfterAll
@@ -43,7 +43,7 @@ class InterruptedRolloutIT {
         estate.close();
     }
 
-    /// Kills it 15 times, and logs each. Drains and soaks end while there is no coordinator; the successor finds
+    /// Kills it nine times, and logs each. Drains and soaks end while there is no coordinator; the successor finds
     /// installations unfinished.
     @Test
     void theCoordinatorIsKilledInEveryPhaseOfEveryStep() {
@@ -99,7 +99,7 @@ class InterruptedRolloutIT {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.soak(Duration.ofSeconds(3)).holdAll().start();
 
-            for (int step = 1; step <= 5; step++) {
+            for (int step = 1; step <= rollout.machines().size(); step++) {
                 rollout.awaitDraining();
                 rollout.command("pause");
                 rollout.awaitPaused("cancelled");

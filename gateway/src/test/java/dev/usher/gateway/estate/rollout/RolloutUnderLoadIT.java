@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("rollouts")
-@Order(1)
+@Isolated("loads the machine")
 class RolloutUnderLoadIT {
     private static final String CLUSTER = "west";
 

@@ -94,7 +94,8 @@ final class ConfigDefaultFinder {
             case LIST, SECTION, SECTION_LIST -> List.of("[]");
         };
         var example = Stream.of(exampleValue).filter(text -> text.matches("[\\w./-]+") && !text.equals("null"));
-        return Stream.concat(Stream.concat(example, others.stream()), declared).distinct();
+        // Each candidate costs a reading of the file, so the likely ones come first.
+        return Stream.concat(Stream.concat(example, declared), others.stream()).distinct();
     }
 
     private List<String> mentioned(String regex) {

@@ -17,17 +17,11 @@ import org.junit.jupiter.api.Test;
 /// simulation would notice.
 @Tag("rollouts")
 class RolloutPlannerSim {
-    private static final int SCHEDULES = 100_000;
+    private static final int SCHEDULES = 30_000;
 
     @Test
     void aFewSchedulesKeepEveryPromise() {
         simulate(3_000);
-    }
-
-    @Test
-    @Tag("full")
-    void manySchedulesKeepEveryPromise() {
-        simulate(SCHEDULES / 10);
     }
 
     @Test

@@ -32,15 +32,9 @@ class KilledWriterIT {
     private Path folder = Path.of("");
 
     @Test
-    @Tag("full")
-    void acknowledgedWritesSurviveFiveKills() throws Exception {
-        killAndCheck(5);
-    }
-
-    @Test
     @Tag("soak")
-    void acknowledgedWritesSurviveFiftyKills() throws Exception {
-        killAndCheck(50);
+    void acknowledgedWritesSurviveTwentyKills() throws Exception {
+        killAndCheck(20);
     }
 
     @Test

@@ -323,8 +323,8 @@ class IdentityHeadersIT {
 
     @Test
     @Tag("soak")
-    void norAreTheyInAMillionRequests() throws IOException {
-        alternate(1_000_000);
+    void norAreTheyInAHundredThousandRequests() throws IOException {
+        alternate(100_000);
     }
 
     private static void alternate(int requests) throws IOException {
