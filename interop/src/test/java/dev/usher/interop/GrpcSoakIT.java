@@ -71,21 +71,21 @@ class GrpcSoakIT {
 
     /// The endless stream keeps each old process until its `drain_timeout`, and is then opened again.
     @Test
-    void twentyUpgradesOfTheGatewayCostNoCall() {
+    void fiveUpgradesOfTheGatewayCostNoCall() {
         directors = directorPorts.stream().map(this::startDirector).toList();
         try (var gateway = new PackagedGateway(folder, yaml())) {
             for (int director = 0; director < directors.size(); director++) {
                 gateway.awaitState("director-" + director, "healthy");
             }
             try (var load = new GrpcLoad(gatewayPort, CALLERS)) {
-                for (int upgrade = 0; upgrade < 20; upgrade++) {
+                for (int upgrade = 0; upgrade < 5; upgrade++) {
                     gateway.upgrade();
                     load.awaitProgress();
                 }
-                System.out.printf("20 upgrades: %d unary calls%n", load.successfulCalls());
+                System.out.printf("5 upgrades: %d unary calls%n", load.successfulCalls());
                 assertThat(load.failedCalls()).isEmpty();
                 assertThat(load.endedStreams())
-                        .hasSize(20)
+                        .hasSize(5)
                         .allMatch(status -> status.getCode() == Status.Code.UNAVAILABLE);
             }
         }

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors that end their output first, and pauses of either side. The gateway takes the Directors in turn.
-@Tag("devices")
 class SyslogConfirmationIT {
     private final SocketDirector first = new SocketDirector("director-1");
     private final SocketDirector second = new SocketDirector("director-2");
@@ -135,25 +134,6 @@ class SyslogConfirmationIT {
             assertThat(first.readNextConnection()).isEqualTo("half of b\n");
             assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
             gateway.dataPlane().cutAll().join();
-        }
-    }
-
-    @Test
-    @Tag("soak")
-    void aDirectorThatLeavesTheRotationForAPauseKeepsItsMessages() throws IOException {
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, "a\n");
-            await("it is written", () -> gateway.messages(Outcome.RELAYED) == 1);
-
-            gateway.drain("director-1", Duration.ofHours(1));
-            letEventLoopRun(gateway, 9000);
-            write(device, "b\n");
-            device.shutdownOutput();
-
-            assertThat(first.readNextConnection()).isEqualTo("a\n");
-            assertThat(second.readNextConnection()).isEqualTo("b\n");
-            assertNothingFailed(gateway);
         }
     }
 

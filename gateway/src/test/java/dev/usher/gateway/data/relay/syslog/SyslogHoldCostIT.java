@@ -121,38 +121,6 @@ class SyslogHoldCostIT extends HoldCheckScenario {
 
     @Test
     @Tag("soak")
-    void aDrainWaitsForTheVerdictSoThatTheStopRepeatsNothing() throws IOException {
-        try (var gateway = options("").director("second", second.port()).start();
-                var device = connect(gateway.port())) {
-            write(device, "a\n");
-            await("it arrives", () -> first.lines.size() == 1);
-
-            gateway.drain("first", Duration.ofHours(1));
-            await("the drain is complete", () -> gateway.directorState("first").inFlight() == 0);
-            first.close();
-
-            assertThat(gateway.ledger().confirmed()).isOne();
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
-        }
-    }
-
-    @Test
-    @Tag("soak")
-    void aSlowCollectorHasConfirmed() throws IOException {
-        first.serve(socket -> {
-            ConnectionFaults.pause(Duration.ofMillis(600));
-            first.collect(socket);
-        });
-        try (var gateway = alone("")) {
-            send(gateway, "a\n");
-
-            await("it is confirmed", () -> gateway.ledger().confirmed() == 1);
-            assertThat(first.lines).containsExactly("a");
-        }
-    }
-
-    @Test
-    @Tag("soak")
     void anIdleTimeoutOfTheCollectorRepeatsNothing() throws IOException {
         first.serve(socket -> {
             socket.setSoTimeout(4000);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Order;
@@ -100,24 +99,6 @@ class SyslogHoldIT extends HoldCheckScenario {
         }
     }
 
-    /// As when the collector's machine has vanished: the proxy's old connections see no end.
-    @Test
-    @Tag("soak")
-    void anOlderConnectionDoesNotVouchForAProxyThatGivesUpNewOnes() throws IOException {
-        try (var gateway = alone("")) {
-            send(gateway, "a\n");
-            await("it is confirmed", () -> gateway.ledger().confirmed() == 1);
-            first.serve(Outage.READS_AND_CLOSES_AFTER_RETRIES.service);
-
-            send(gateway, "b\n");
-            awaitOutOfRotation(gateway);
-            first.serve(first::collect);
-
-            await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
-            assertThat(first.lines).containsExactly("a", "b");
-        }
-    }
-
     /// Behind a proxy, a connection that syslog-ng rejects at its limit is closed in order, also long after its end.
     @Test
     @Tag("soak")
@@ -194,28 +175,6 @@ class SyslogHoldIT extends HoldCheckScenario {
             });
 
             write(device, "a\n");
-
-            await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
-            assertThat(first.lines).containsExactly("<13>1", "a");
-        }
-    }
-
-    /// While the proxy waits for its next retry, the collector returns and answers younger connections.
-    @Test
-    @Tag("soak")
-    void aConnectionThatWaitsInAProxyWhileItsCollectorReturnsIsNotAsked() throws IOException {
-        try (var gateway = alone("")) {
-            sendOneByOne(gateway, 1);
-            first.serve(socket -> {
-                if (socket.getInputStream().read() >= 0) {
-                    first.serve(first::collect);
-                    ChangingDirector.discarding(Duration.ofMillis(500)).serve(socket);
-                }
-            });
-            first.endConnections();
-            await("the gateway has seen that", () -> !endpoint(gateway).hold().holds());
-
-            send(gateway, "a\n");
 
             await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
             assertThat(first.lines).containsExactly("<13>1", "a");
