@@ -23,6 +23,11 @@ public interface BacklogOwner {
         return Pressure.NONE;
     }
 
+    /// Whether another backlog has earlier messages of the same sources, which must be sent or spooled first.
+    default boolean followsAnother() {
+        return false;
+    }
+
     /// Whether the gateway or the listener ends.
     default boolean isClosing() {
         return false;

@@ -20,8 +20,8 @@ public final class DatagramBacklogs {
 
     final DatagramPolicy policy;
     final PacedTurns turns;
+    final int queueBytes;
 
-    private final int queueBytes;
     private final DatagramHeapBudget.Share heap;
     private final List<Runnable> uncounted = new ArrayList<>();
     private final List<Runnable> unflushed = new ArrayList<>();

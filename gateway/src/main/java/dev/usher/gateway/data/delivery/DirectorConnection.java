@@ -58,6 +58,7 @@ final class DirectorConnection implements StreamSocket.Listener {
     private @Nullable Long reachedNanos;
 
     private boolean endedFirst;
+    private boolean leftOpen;
     private boolean outputEnded;
     private @Nullable EmptyConnection question;
     private boolean hasFullWindow;
@@ -150,6 +151,11 @@ final class DirectorConnection implements StreamSocket.Listener {
     /// Whether the Director has ended its output before the gateway did.
     boolean endedFirst() {
         return endedFirst;
+    }
+
+    /// Whether the gateway has closed it in place of the Director.
+    boolean wasLeftOpen() {
+        return leftOpen;
     }
 
     /// To be called with each periodic run.
@@ -269,6 +275,7 @@ final class DirectorConnection implements StreamSocket.Listener {
     void closeInPlaceOfDirector(long nowNanos) {
         askedNanos = nowNanos;
         closedNanos = nowNanos;
+        leftOpen = true;
         finish();
     }
 

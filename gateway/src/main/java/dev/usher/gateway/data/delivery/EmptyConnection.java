@@ -47,13 +47,17 @@ final class EmptyConnection implements StreamSocket.Listener {
         state = State.OPEN;
         accepted = true;
         if (endsAtOnce) {
-            peer.endOutput(() -> {});
+            endOutput();
         }
     }
 
     @Override
     public void onConnectFailed(RejectionCause cause, String reason) {
         end();
+    }
+
+    void endOutput() {
+        peer.endOutput(() -> {});
     }
 
     /// Counts a periodic run, and returns whether the connection was open at the run before it too.

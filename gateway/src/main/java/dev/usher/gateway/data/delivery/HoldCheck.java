@@ -32,8 +32,11 @@ public final class HoldCheck {
     private static final long PATIENCE_NANOS_MIN = Duration.ofSeconds(25).toNanos();
 
     /// A Director that has closed the connection before the candidate, and leaves the question waiting for this long,
-    /// is busy with the candidate.
+    /// is busy with the candidate, or has been paused.
     private static final long SERIAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// Only in the first case does it close the candidate this soon after its end.
+    private static final long SERIAL_CLOSE_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -80,6 +83,8 @@ public final class HoldCheck {
         ASKING,
         /// The question could not be opened.
         ASKING_LATER,
+        /// The gateway has ended the output of the candidate, to see whether the Director is reading that.
+        TESTING_SERIAL,
         HOLDING
     }
 
@@ -153,6 +158,7 @@ public final class HoldCheck {
             case OPENING -> runIf(candidate != null && candidate.staysOpen(), this::ask);
             case ASKING -> awaitAnswer(elapsedNanos, clock.at(nowNanos));
             case ASKING_LATER -> runIf(elapsedNanos >= RETRY_NANOS, this::ask);
+            case TESTING_SERIAL -> runIf(elapsedNanos >= SERIAL_CLOSE_NANOS, this::onPaused);
             case HOLDING -> hold(elapsedNanos, seenNanos);
         }
     }
@@ -212,12 +218,28 @@ public final class HoldCheck {
 
     private void awaitAnswer(long elapsedNanos, long clockNanos) {
         if (forerunnerEndNanos != null && Math.min(elapsedNanos, clockNanos - forerunnerEndNanos) >= SERIAL_NANOS) {
-            closeAll();
-            status.onSerial();
-            environment.warn("serves one connection at a time, so a close that is no confirmation cannot be noticed");
+            testSerial();
         } else if (elapsedNanos >= patienceNanos) {
             onUnanswered();
         }
+    }
+
+    private void testSerial() {
+        close(question);
+        question = null;
+        enter(Step.TESTING_SERIAL);
+        Objects.requireNonNull(candidate).endOutput();
+    }
+
+    private void onSerial() {
+        closeAll();
+        status.onSerial();
+        environment.warn("serves one connection at a time, so a close that is no confirmation cannot be noticed");
+    }
+
+    private void onPaused() {
+        breakOff();
+        beginRound();
     }
 
     private void onUnanswered() {
@@ -260,6 +282,10 @@ public final class HoldCheck {
         if (!status.mayGoOn(this, environment.isObsolete())) {
             status.onBroken(nowNanos);
             closeAll();
+            return;
+        }
+        if (step == Step.TESTING_SERIAL) {
+            onSerial();
             return;
         }
         boolean accepted = ended.wasAccepted();

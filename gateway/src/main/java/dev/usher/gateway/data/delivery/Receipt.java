@@ -42,6 +42,11 @@ public sealed interface Receipt {
         };
     }
 
+    /// Changes with each failure of `endpoint` that any event loop has seen, however soon that was over.
+    default int failures(EndpointHealth endpoint) {
+        return this instanceof ByHealthyTime ? endpoint.refusedDatagrams() : 0;
+    }
+
     /// For how long a Director must stay healthy until a message that no close confirms is taken as read.
     default Duration doubt(HealthSettings health) {
         return switch (this) {

@@ -60,11 +60,11 @@ public final class SharedConnections {
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, Writer writer) {
         var lane = settings.spread() ? active.get(turns.next()) : laneOf(origin.source());
-        if (lane.exceeds(settings.queueBytes())) {
+        if (lane.exceeds(shared.queueBytes)) {
             shared.countReceived();
             advance();
         }
-        if (lane.exceeds(settings.queueBytes())) {
+        if (lane.exceeds(shared.queueBytes)) {
             lane.backlog.overflow.onRefused(lane.backlog);
             return false;
         }
@@ -113,9 +113,7 @@ public final class SharedConnections {
         }
         replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
         replaced.removeIf(lane -> lane.backlog.isFinished());
-        if (mayUseActive()) {
-            active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
-        }
+        active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
     }
 
     private boolean isOutdated() {
@@ -148,16 +146,13 @@ public final class SharedConnections {
                         .anyMatch(lane -> lane.backlog.isCritical() && lane.backlog.overflow.takesOver(lane.backlog))) {
             replaced.stream().filter(lane -> !lane.backlog.isIdle()).forEach(lane -> lane.backlog.abort());
         }
-        if (mayUseActive()) {
-            active.forEach(lane -> lane.backlog.advance());
-        }
+        active.forEach(lane -> lane.backlog.advance());
     }
 
     /// Leaves `director` at once, and returns how many connections it had.
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         shared.countReceived();
-        return (int) lanes().filter(lane -> lane.backlog.hasSent() && lane.backlog.cut(director, cause))
-                .count();
+        return (int) lanes().filter(lane -> lane.backlog.cut(director, cause)).count();
     }
 
     /// How many backlogs have messages that are not confirmed.
@@ -224,10 +219,15 @@ public final class SharedConnections {
 
         @Override
         public Pressure pressure() {
-            if (exceeds(settings.queueBytes() / CRITICAL_SHARE)) {
+            if (exceeds(shared.queueBytes / CRITICAL_SHARE)) {
                 return Pressure.CRITICAL;
             }
-            return exceeds(settings.queueBytes() / FULL_SHARE) ? Pressure.FULL : Pressure.NONE;
+            return exceeds(shared.queueBytes / FULL_SHARE) ? Pressure.FULL : Pressure.NONE;
+        }
+
+        @Override
+        public boolean followsAnother() {
+            return !mayUseActive() && active.contains(this);
         }
 
         @Override

@@ -273,7 +273,9 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
 
     private void connect(long nowNanos) {
         // If the Director has died, its pending closes are refuted in a moment, and their messages must go first.
-        if (!hasWaiting() || !closes.isEmpty() && failures.isRecent(nowNanos) && !isCritical()) {
+        if (!hasWaiting()
+                || owner.followsAnother()
+                || !closes.isEmpty() && failures.isRecent(nowNanos) && !isCritical()) {
             return;
         }
         boolean stuck = (overflowNanos != null || failures.areRepeated() || isCritical()) && overflow.takesOver(this);
@@ -342,10 +344,13 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         connection = null;
         lastDeliveryNanos = callbacks.nowNanos();
         failures.onClosed(closed.idleNanos(lastDeliveryNanos));
-        if (closed.endedFirst()) {
+        if (closed.endedFirst() || closed.wasLeftOpen()) {
             // It cannot say when it has read the rest. The messages are not sent again, but counted if it goes away.
             long messages = queue.forget(queue.takeUnconfirmed());
             callbacks.unreadMessages().addUntilReading(closed.endpoint(), accounting, messages, receipt);
+            if (closed.wasLeftOpen()) {
+                callbacks.unreadMessages().onReading(closed.endpoint(), accounting);
+            }
             failures.clear();
             slot.release(false);
         } else if (closed.hasWritten()) {

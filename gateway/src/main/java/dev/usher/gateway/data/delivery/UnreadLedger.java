@@ -67,7 +67,7 @@ public final class UnreadLedger {
 
     /// To be called before newer messages are spooled, or go to another Director.
     void recallFromFailed() {
-        recall(entry -> entry.receipt.hasFailed(entry.endpoint));
+        recall(Entry::hasFailed);
     }
 
     /// To be called while a listener ends, which cannot wait to see whether slow Directors recover.
@@ -109,6 +109,7 @@ public final class UnreadLedger {
         private final DirectorSelector peers;
 
         private final Receipt receipt;
+        private final int failuresBefore;
         private final RecentMessages recent = new RecentMessages();
         private State state = State.IN_DOUBT;
 
@@ -124,6 +125,7 @@ public final class UnreadLedger {
             this.accounting = accounting;
             this.peers = accounting.cluster().copy();
             this.receipt = receipt;
+            this.failuresBefore = receipt.failures(endpoint);
             this.copies = copies;
         }
 
@@ -145,15 +147,19 @@ public final class UnreadLedger {
             return held + recent.count(step);
         }
 
+        private boolean hasFailed() {
+            return receipt.hasFailed(endpoint) || receipt.failures(endpoint) != failuresBefore;
+        }
+
         private boolean isHealthy() {
-            return endpoint.director().checkedHealth() == DirectorHealth.UP && !receipt.hasFailed(endpoint);
+            return endpoint.director().checkedHealth() == DirectorHealth.UP && !hasFailed();
         }
 
         private State advance(long passedNanos) {
             // This is read before the health, which another thread may change, so that no failure looks like a drain.
             boolean selectable = peers.isSelectable(endpoint);
             if (!isHealthy()) {
-                return receipt.hasFailed(endpoint) || !peers.contains(endpoint) ? State.FAILED : State.IN_DOUBT;
+                return hasFailed() || !peers.contains(endpoint) ? State.FAILED : State.IN_DOUBT;
             }
             long stepNanos = receipt.doubt(peers.healthSettings()).toNanos() / RecentMessages.STEPS;
             step += (nanosInStep + passedNanos) / stepNanos;

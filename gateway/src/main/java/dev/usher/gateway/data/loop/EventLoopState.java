@@ -119,6 +119,7 @@ public final class EventLoopState {
         http.clients.closeIdle();
         http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
+        unreadMessages.recallUnlessHealthy();
     }
 
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
@@ -191,6 +192,9 @@ public final class EventLoopState {
         relayGroups.forEach(traffic -> traffic.runPeriodicTasks(nowNanos));
         relayGroups.removeIf(RelayGroup::hasEnded);
         unreadMessages.runPeriodicTasks(nowNanos);
+        if (condition.shuttingDown()) {
+            unreadMessages.recallUnlessHealthy();
+        }
         clusters.updateShares(nowNanos);
         lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
         periodicRuns++;

@@ -24,6 +24,7 @@ public final class EndpointHealth {
     private final Address address;
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
     private final AtomicInteger failuresInARow = new AtomicInteger();
+    private final AtomicInteger refusedDatagrams = new AtomicInteger();
     private final HoldStatus hold = new HoldStatus();
 
     /// Changed by [InFlightSlot] only.
@@ -93,6 +94,16 @@ public final class EndpointHealth {
 
     public HoldStatus hold() {
         return hold;
+    }
+
+    /// Notes an ICMP error, which concerns the datagrams of all event loops even if it ejects nothing.
+    public void recordRefusedDatagram() {
+        refusedDatagrams.incrementAndGet();
+    }
+
+    /// Changes with each [#recordRefusedDatagram].
+    public int refusedDatagrams() {
+        return refusedDatagrams.get();
     }
 
     /// Null while it is not ejected.

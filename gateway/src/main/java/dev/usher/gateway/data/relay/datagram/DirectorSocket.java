@@ -167,6 +167,7 @@ final class DirectorSocket {
     }
 
     private void onUnreachable(int result) {
+        endpoint().recordRefusedDatagram();
         close(true);
         if (context.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.loop.nowNanos())) {
             context.callbacks.onUnreachable(

@@ -1,0 +1,113 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs [DeliverySimulation] with many seeds. Then breaks each rule, to show that the simulation would notice.
+class DeliverySim {
+    @Test
+    void twoThousandSchedulesKeepEveryPromise() {
+        simulate(2_000);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("devices")
+    void manySchedulesKeepEveryPromise() {
+        simulate(Integer.getInteger("delivery.schedules", 50_000));
+    }
+
+    @Test
+    void aSeedReplaysExactly() {
+        for (int seed = 0; seed < 100; seed++) {
+            assertThat(trace(seed)).isEqualTo(trace(seed));
+        }
+    }
+
+    @Test
+    void eachExceptionIsARowOfTheGuarantees() throws IOException {
+        var page = Files.readString(Path.of("../docs/guarantees.md"));
+
+        assertThat(GuaranteeException.values())
+                .allSatisfy(each -> assertThat(page).contains("\n| " + each.row + " |"));
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource(textBlock = """
+            delivery.MessageAccounting.move,           0, does not drain
+            delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
+            delivery.DatagramBacklogs.countDropped,    0, does not drain
+            delivery.DatagramBacklogs.hasRoom,         1, too much memory
+            delivery.Receipt.hasFailed,                0, lost uncounted
+            delivery.UnreadLedger$Entry.countLost,     0, lost uncounted
+            delivery.UnreadLedger.recallUnlessHealthy, 0, lost uncounted
+            delivery.SpoolOverflow.isBehind,           0, overtaken
+            delivery.SpoolOverflow.mustSpool,          0, given up without a reason
+            delivery.SpoolOverflow.rescue,             0, given up without a reason
+            delivery.ResendWindow.isFull,              0, too many duplicates
+            delivery.SharedConnections.mayUseActive,   1, overtaken
+            delivery.Replay.deleteSettled,             0, does not drain
+            delivery.Replay.rewind,                    0, lost uncounted
+            spool.SpoolBatch.sentBefore,               0, duplicates are not counted
+            spool.SpoolSync.start,                     0, lost uncounted
+            """)
+    void findsABrokenRule(String method, long result, String violation) throws ReflectiveOperationException {
+        assertFinds(method, result, violation);
+    }
+
+    @Test
+    void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
+        assertFinds("state.HoldStatus.isTrusted", 1, "lost uncounted");
+    }
+
+    @Test
+    void findsThatTheUnreadDatagramsOfAFailedDirectorAreNotSpooled() throws ReflectiveOperationException {
+        assertFinds("delivery.SentDatagrams$OfDirector.sendAgain", 0, "given up without a reason");
+    }
+
+    @Test
+    @Tag("full")
+    void findsThatADirectorWhichEndedItsOutputFirstDiesUncounted() throws ReflectiveOperationException {
+        assertFinds("delivery.UnreadLedger.addUntilReading", 0, "lost uncounted");
+    }
+
+    private static void assertFinds(String method, long result, String violation) throws ReflectiveOperationException {
+        var seed = new BrokenRule(method, result).firstSeedWith(violation, 6_000);
+
+        System.out.println("without " + method + ": " + violation + " with seed " + seed);
+        assertThat(seed).isPresent();
+    }
+
+    private static void simulate(int count) {
+        var exceptions = new TreeMap<String, Integer>();
+        for (int seed = 0; seed < count; seed++) {
+            try {
+                DeliverySimulation.run(seed, null).forEach(each -> exceptions.merge(each, 1, Integer::sum));
+            } catch (AssertionError | RuntimeException broken) {
+                throw new AssertionError("with seed " + seed + ":\n" + String.join("\n", trace(seed)), broken);
+            }
+        }
+        System.out.println(count + " simulated deliveries; exceptions: " + exceptions);
+    }
+
+    private static List<String> trace(long seed) {
+        var lines = new ArrayList<String>();
+        try {
+            DeliverySimulation.run(seed, lines::add);
+        } catch (AssertionError | RuntimeException broken) {
+            lines.add(broken.toString());
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,335 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// One schedule: Devices send for some seconds while faults begin and end in any order. Then all heals, and the gateway
+/// has to drain. The promises are checked after every event.
+public final class DeliverySimulation {
+    private static final int FAULTY_MILLIS = 10_000;
+    private static final int DRAIN_MILLIS_MAX = 100_000;
+
+    /// By then a process has found what an earlier one left on the disk.
+    private static final int ADOPTION_MILLIS = 1100;
+
+    /// What was on the disk so long before a power failure has been synced.
+    private static final int SYNC_MILLIS = 2000;
+
+    private final SimulatedWorld world;
+    private final SimulatedTime time;
+    private final RandomGenerator random;
+    private final MessageAudit audit;
+    private final List<SimulatedProcess> running = new ArrayList<>();
+
+    /// The counts of the processes that have ended.
+    private long earlierReceived;
+
+    private long earlierLost;
+    private long earlierDuplicated;
+    private long unadopted;
+    private long adoptedMillis;
+    private long held;
+    private boolean syncsWereMissed;
+
+    private enum Fault {
+        DIRECTOR,
+        ALL_DIRECTORS,
+        HANG_AND_DEATH,
+        HALF_CLOSE,
+        DRAIN,
+        NEW_ROUTES,
+        NEW_LISTENER,
+        FAILED_WRITES,
+        FAILED_SYNCS,
+        KILL,
+        POWER_FAILURE,
+        RESTART,
+        TAKEOVER
+    }
+
+    private DeliverySimulation(SimulatedWorld world) {
+        this.world = world;
+        this.time = world.time;
+        this.random = world.random;
+        this.audit = world.audit;
+    }
+
+    /// Returns the names of the exceptions that the schedule has needed.
+    ///
+    /// @param trace gets a line for each event; null for none
+    /// @throws AssertionError if a promise is broken
+    public static List<String> run(long seed, @Nullable Consumer<String> trace) {
+        var simulation = new DeliverySimulation(new SimulatedWorld(seed, trace));
+        simulation.plan();
+        simulation.drain();
+        return simulation.audit.needed.stream().map(each -> each.row).toList();
+    }
+
+    private void plan() {
+        var setup = world.setup;
+        boolean datagrams = setup.transport() != SimulatedSetup.Transport.TCP;
+        if (datagrams && setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES || !setup.resend()) {
+            audit.allowCountedLosses();
+        }
+        if (setup.queueBytes() < SimulatedSetup.AMPLE_BYTES) {
+            audit.allowResends();
+        }
+        start();
+        for (int i = 5 + random.nextInt(20); i > 0; i--) {
+            time.after(random.nextInt(FAULTY_MILLIS), this::send);
+        }
+        int at = 0;
+        for (int i = random.nextInt(9); i > 0; i--) {
+            // Faults that follow each other closely find the most.
+            at = i % 3 == 0 || random.nextBoolean()
+                    ? random.nextInt(FAULTY_MILLIS - SYNC_MILLIS)
+                    : Math.min(at + duration(), FAULTY_MILLIS - SYNC_MILLIS);
+            var fault = random.nextInt(4) == 0 ? Fault.DIRECTOR : any(Fault.values());
+            // A half-close counts only on a connection that has outlived a round of the hold check.
+            at = fault == Fault.HALF_CLOSE ? Math.max(at, FAULTY_MILLIS / 2 + random.nextInt(1000)) : at;
+            time.after(Math.max(0, at - duration()), this::send);
+            time.after(at, () -> begin(fault));
+        }
+    }
+
+    private void drain() {
+        while (time.millis() <= FAULTY_MILLIS + ADOPTION_MILLIS || held > 0 || running.size() > 1) {
+            step();
+        }
+        running.getLast().stop();
+        while (!running.isEmpty()) {
+            step();
+        }
+        audit.check(earlierReceived, unadopted, earlierLost, earlierDuplicated);
+        audit.onEnd(earlierLost);
+    }
+
+    private void step() {
+        time.step();
+        long received = earlierReceived;
+        long lost = earlierLost;
+        long duplicated = earlierDuplicated;
+        // With `resend: off` the ledger shows nothing of a message between its write and its verdict.
+        long inDoubt = world.setup.resend() ? 0 : Integer.MAX_VALUE;
+        held = running.isEmpty() || time.millis() <= adoptedMillis ? unadopted : 0;
+        for (var process : running) {
+            var ledger = process.counters.ledger.balance();
+            boolean balances = ledger.confirmed() >= 0
+                    && ledger.waiting() >= 0
+                    && ledger.spooled() >= 0
+                    && ledger.received() == ledger.confirmed() + ledger.waiting() + ledger.spooled() + ledger.dropped();
+            MessageAudit.require(balances, "the ledger does not balance", ledger);
+            received += ledger.received() - ledger.adopted();
+            held += ledger.waiting() + ledger.spooled();
+            inDoubt += process.messagesInDoubt();
+            lost += lostBy(process);
+            duplicated += process.counters.of(Outcome.POSSIBLY_DUPLICATED).sum();
+            process.checkMemory();
+        }
+        audit.check(received, held + inDoubt, lost, duplicated);
+        MessageAudit.require(time.millis() < DRAIN_MILLIS_MAX, "does not drain", held);
+    }
+
+    private static long lostBy(SimulatedProcess process) {
+        return process.counters.of(Outcome.DROPPED).sum()
+                + process.counters.of(Outcome.POSSIBLY_LOST).sum();
+    }
+
+    private void send() {
+        if (listens()) {
+            running.getLast()
+                    .receive(
+                            random.nextInt(SimulatedWorld.DEVICES),
+                            1 + random.nextInt(random.nextInt(6) == 0 ? any(10, 10, 25, 25, 25, 140) : 2));
+        }
+    }
+
+    private void begin(Fault fault) {
+        world.note("FAULT", fault);
+        var director = world.directors.get(random.nextInt(random.nextBoolean() ? 1 : world.directors.size()));
+        if (fault != Fault.NEW_ROUTES && fault != Fault.NEW_LISTENER) {
+            audit.allowResends();
+        }
+        switch (fault) {
+            case DIRECTOR -> fail(List.of(director), any(SimulatedCollector.Condition.values()));
+            case ALL_DIRECTORS -> fail(world.directors, any(SimulatedCollector.Condition.values()));
+            case HANG_AND_DEATH -> hangAndDie(director);
+            case HALF_CLOSE -> halfClose(director);
+            case DRAIN -> drainDirector(director);
+            case NEW_ROUTES -> changeRoutes();
+            case NEW_LISTENER -> replaceListener();
+            case FAILED_WRITES -> failDisk(world.disk::failWrites);
+            case FAILED_SYNCS -> failDisk(world.disk::failSyncs);
+            case KILL -> {
+                syncsWereMissed = true;
+                kill();
+            }
+            case POWER_FAILURE -> planPowerFailure();
+            case RESTART -> {
+                stop();
+                later(this::start);
+            }
+            case TAKEOVER -> {
+                stop();
+                start();
+            }
+        }
+        later(this::send);
+    }
+
+    private void fail(List<SimulatedCollector> directors, SimulatedCollector.Condition condition) {
+        for (var director : directors) {
+            director.retryMillis = director.retryMillis > 0 ? director.retryMillis : any(1, 300, 3000);
+            director.become(condition);
+            later(() -> {
+                director.become(SimulatedCollector.Condition.RUNNING);
+                later(this::send);
+            });
+        }
+    }
+
+    private void hangAndDie(SimulatedCollector director) {
+        director.become(any(SimulatedCollector.Condition.PAUSED, SimulatedCollector.Condition.SLOW));
+
+        later(() -> fail(
+                List.of(director),
+                any(SimulatedCollector.Condition.DEAD, SimulatedCollector.Condition.PROXY_WITHOUT_COLLECTOR)));
+    }
+
+    private void halfClose(SimulatedCollector director) {
+        audit.allowCountedLosses();
+        if (random.nextBoolean()) {
+            director.become(SimulatedCollector.Condition.PAUSED);
+            send();
+            time.after(random.nextInt(SYNC_MILLIS), () -> fail(List.of(director), SimulatedCollector.Condition.DEAD));
+        }
+        boolean all = random.nextInt(3) == 0;
+        director.streams.stream()
+                .filter(each -> all || each.hasMessages())
+                .forEach(SimulatedStream::halfCloseAtDirector);
+    }
+
+    private void drainDirector(SimulatedCollector director) {
+        world.note("drains", director);
+        director.drained = true;
+        running.forEach(SimulatedProcess::reroute);
+        later(() -> {
+            if (director.drained) {
+                running.forEach(each -> each.cut(director, RejectionCause.DIRECTOR_DRAINED));
+            }
+        });
+        later(() -> {
+            world.note("undrains", director);
+            director.drained = false;
+        });
+    }
+
+    private void changeRoutes() {
+        var next = any(SimulatedWorld.Routing.values());
+        if (List.of(world.routing, next).contains(SimulatedWorld.Routing.FIRST_DEVICE_TO_STANDBY)) {
+            audit.allowOvertaking(each -> each.device == 0, GuaranteeException.NEW_ROUTE);
+        }
+        world.note("routes", next);
+        world.routing = next;
+        running.forEach(SimulatedProcess::reroute);
+    }
+
+    private void replaceListener() {
+        if (world.transport != SimulatedSetup.Transport.TCP) {
+            world.transport = any(SimulatedSetup.Transport.UDP, SimulatedSetup.Transport.UDP_TO_TCP);
+        }
+        world.note("listens for", world.transport);
+        if (listens()) {
+            running.getLast().replaceListener();
+            world.onNewPath(_ -> true);
+        }
+    }
+
+    private void failDisk(Consumer<Boolean> fails) {
+        syncsWereMissed = true;
+        audit.allowCountedLosses();
+        fails.accept(true);
+        later(() -> {
+            world.note("heals", "disk");
+            fails.accept(false);
+        });
+    }
+
+    private void kill() {
+        List.copyOf(running).forEach(SimulatedProcess::kill);
+        var stored = world.stored();
+        audit.allowLoss(each -> !stored.contains(each), GuaranteeException.KILLED);
+        later(this::start);
+    }
+
+    private void planPowerFailure() {
+        var synced = world.stored();
+        synced.removeIf(each -> each.sends > 0);
+        time.after(SYNC_MILLIS, () -> {
+            kill();
+            world.note("fails", "power");
+            world.disk.powerFailure();
+            var stored = world.stored();
+            unadopted = stored.size();
+            audit.allowLoss(
+                    each -> !stored.contains(each) && (syncsWereMissed || !synced.contains(each)),
+                    GuaranteeException.POWER_FAILURE);
+            audit.allowCountedLosses();
+            audit.allowUncountedResends(GuaranteeException.POWER_FAILURE);
+        });
+    }
+
+    private boolean listens() {
+        return !running.isEmpty() && running.getLast().listens();
+    }
+
+    private void stop() {
+        if (!world.setup.hasSpool()) {
+            audit.allowCountedLosses();
+        }
+        if (listens()) {
+            running.getLast().stop();
+        }
+    }
+
+    private void start() {
+        if (!listens()) {
+            world.note("starts beside", running.size());
+            if (!running.isEmpty()) {
+                world.onNewPath(_ -> true);
+            }
+            running.add(new SimulatedProcess(world, this::onProcessEnded));
+            adoptedMillis = time.millis() + ADOPTION_MILLIS;
+        }
+    }
+
+    private void onProcessEnded() {
+        var ended =
+                running.stream().filter(each -> !each.timers.running).findAny().orElseThrow();
+        running.remove(ended);
+        earlierReceived += ended.counters.of(Outcome.RECEIVED).sum();
+        earlierLost += lostBy(ended);
+        earlierDuplicated += ended.counters.of(Outcome.POSSIBLY_DUPLICATED).sum();
+        unadopted = world.stored().size();
+        adoptedMillis = time.millis() + ADOPTION_MILLIS;
+    }
+
+    /// No fault outlasts the faulty time.
+    private void later(Runnable task) {
+        time.after(Math.min(duration(), Math.max(0, FAULTY_MILLIS - time.millis())), task);
+    }
+
+    private int duration() {
+        return random.nextInt(any(5, 150, 1000, 3000, 8000));
+    }
+
+    @SafeVarargs
+    private <T> T any(T... values) {
+        return values[random.nextInt(values.length)];
+    }
+}

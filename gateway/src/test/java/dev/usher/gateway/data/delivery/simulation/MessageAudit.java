@@ -1,0 +1,197 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Follows each message from outside the gateway, and holds what it sees against the gateway's own counts.
+final class MessageAudit {
+    /// The exceptions that this schedule has needed.
+    final Set<GuaranteeException> needed = EnumSet.noneOf(GuaranteeException.class);
+
+    private final SimulatedSetup setup;
+    private final Trace trace;
+    private final List<Message> messages = new ArrayList<>();
+
+    /// For each Device, the highest number that was sent to a Director.
+    private final int[] highestSent = new int[SimulatedWorld.DEVICES];
+
+    /// Those that no Director has read or has in its buffer, and that no exception covers.
+    private int missing;
+
+    private long resends;
+    private @Nullable GuaranteeException uncountedResends;
+    private boolean mayCountLosses;
+    private boolean mayResend;
+
+    interface Trace {
+        void note(String what, Object subject);
+    }
+
+    static final class Message {
+        final int number;
+        final int device;
+        boolean read;
+
+        /// Whether it is no longer in doubt, and so must not be sent again.
+        boolean settled;
+
+        int sends;
+        private int inTransit;
+        private @Nullable GuaranteeException mayBeLost;
+        private @Nullable GuaranteeException mayBeLate;
+
+        /// Messages from this number on must not be sent before it.
+        private int precedes;
+
+        private Message(int number, int device) {
+            this.number = number;
+            this.device = device;
+            this.precedes = number + 1;
+        }
+
+        byte[] bytes() {
+            return Integer.toString(-number - 1).getBytes(StandardCharsets.US_ASCII);
+        }
+
+        private int missing() {
+            return read || inTransit > 0 || mayBeLost != null ? 0 : 1;
+        }
+
+        @Override
+        public String toString() {
+            return number + "/" + device;
+        }
+    }
+
+    MessageAudit(SimulatedSetup setup, Trace trace) {
+        this.setup = setup;
+        this.trace = trace;
+    }
+
+    /// A message that the gateway reads now.
+    Message receive(int device) {
+        var message = new Message(messages.size(), device);
+        message.mayBeLate = setup.spread() ? GuaranteeException.SPREAD : null;
+        messages.add(message);
+        missing++;
+        trace.note("received", message);
+        return message;
+    }
+
+    Message parse(ByteBuffer in, int start, int length) {
+        int number = 0;
+        for (int i = start + 1; i < start + length; i++) {
+            number = 10 * number + in.get(i) - '0';
+        }
+        return messages.get(number - 1);
+    }
+
+    void onSent(Message message) {
+        trace.note("sent", message);
+        if (message.sends++ > 0) {
+            resends++;
+            require(mayResend && !message.settled, "sent again without a reason", message);
+        }
+        if (!message.read && highestSent[message.device] > message.number) {
+            onLate(message);
+        }
+        highestSent[message.device] = Math.max(highestSent[message.device], message.number);
+        missing -= message.missing();
+        message.inTransit++;
+        message.mayBeLost = null;
+        message.precedes = Integer.MAX_VALUE;
+    }
+
+    private void onLate(Message message) {
+        if (highestSent[message.device] < message.precedes) {
+            needed.add(GuaranteeException.LATE_FAILURE);
+        } else {
+            require(message.mayBeLate != null, "overtaken", message);
+            needed.add(Objects.requireNonNull(message.mayBeLate));
+        }
+    }
+
+    /// One copy of `message` has left a Director's buffer, or has not reached it.
+    void onArrived(Message message, boolean read) {
+        trace.note(read ? "read" : "destroyed", message);
+        message.inTransit--;
+        message.read |= read;
+        missing += message.missing();
+    }
+
+    /// The gateway knows that `message` may not have arrived, so what it receives from now on has to follow it.
+    void onFailureShown(Message message) {
+        message.precedes = Math.min(message.precedes, messages.size());
+    }
+
+    void allowLoss(Message message, GuaranteeException exception) {
+        missing -= message.missing();
+        message.mayBeLost = message.mayBeLost == null ? exception : message.mayBeLost;
+    }
+
+    void allowLoss(Predicate<Message> which, GuaranteeException exception) {
+        for (var message : messages) {
+            if (which.test(message)) {
+                allowLoss(message, exception);
+            }
+        }
+    }
+
+    void allowOvertaking(Predicate<Message> which, GuaranteeException exception) {
+        for (var message : messages) {
+            if (message.mayBeLate == null && which.test(message)) {
+                message.mayBeLate = exception;
+            }
+        }
+    }
+
+    void allowUncountedResends(GuaranteeException exception) {
+        uncountedResends = exception;
+    }
+
+    /// A fault has happened for which the guarantees name a counted loss.
+    void allowCountedLosses() {
+        mayCountLosses = true;
+    }
+
+    /// A fault has happened for which they name duplicates.
+    void allowResends() {
+        mayResend = setup.hasSpool() || setup.resend();
+    }
+
+    /// @param held what the gateway says is waiting, spooled or in doubt
+    void check(long received, long held, long lost, long duplicated) {
+        require(received == messages.size(), "the ledger does not balance: received", received);
+        if (missing > held + lost) {
+            require(
+                    false,
+                    "lost uncounted",
+                    messages.stream().filter(each -> each.missing() > 0).toList());
+        }
+        require(lost == 0 || mayCountLosses, "given up without a reason", lost);
+        if (resends > duplicated) {
+            require(uncountedResends != null, "duplicates are not counted", resends - duplicated);
+            needed.add(Objects.requireNonNull(uncountedResends));
+        }
+    }
+
+    void onEnd(long lost) {
+        var unread = messages.stream().filter(each -> !each.read).toList();
+        if (unread.size() > lost) {
+            unread.stream().map(each -> each.mayBeLost).filter(Objects::nonNull).forEach(needed::add);
+        }
+    }
+
+    static void require(boolean holds, String violation, Object subject) {
+        if (!holds) {
+            throw new AssertionError(violation + ": " + subject);
+        }
+    }
+}

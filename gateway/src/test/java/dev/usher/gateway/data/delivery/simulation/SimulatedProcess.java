@@ -1,0 +1,174 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.Replays;
+import dev.usher.gateway.data.delivery.UnreadLedger;
+import dev.usher.gateway.data.spool.SimulatedDisk;
+import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One process of the gateway, with one event loop.
+final class SimulatedProcess {
+    private static final int SHUTDOWN_MILLIS = 3000;
+
+    /// For a replay: three rounds that wait for their verdict, and one with a whole chunk, in each of two queues.
+    private static final int REPLAY_BYTES_MAX = 64 << 10;
+
+    final SimulatedWorld world;
+    final SimulatedTime.OfProcess timers;
+    final SimulatedRoutes routes;
+    final MessageCounters counters = new MessageCounters();
+    final UnreadLedger unread = new UnreadLedger((_, _) -> {});
+    long bufferedBytes;
+
+    private final SimulatedDisk.@Nullable Mount mount;
+    private final Runnable onEnded;
+
+    /// Those that a reload has replaced, and last the one that listens.
+    private final List<SimulatedListener> listeners = new ArrayList<>();
+
+    private long deadlineMillis = Long.MAX_VALUE;
+
+    SimulatedProcess(SimulatedWorld world, Runnable onEnded) {
+        this.world = world;
+        this.onEnded = onEnded;
+        this.timers = world.time.new OfProcess();
+        this.routes = new SimulatedRoutes(world);
+        this.mount = world.setup.hasSpool()
+                ? world.disk.open(timers, world.setup.spoolBytes(), counters.of(Outcome.DROPPED)::add)
+                : null;
+        if (mount != null) {
+            mount.spool().reportTo(counters.ledger);
+        }
+        replaceListener();
+        timers.every(Duration.ofMillis(SimulatedHealth.TICK_MILLIS), this::runPeriodicTasks);
+    }
+
+    @Nullable
+    Spool spool() {
+        return mount == null ? null : mount.spool();
+    }
+
+    boolean listens() {
+        return timers.running && deadlineMillis == Long.MAX_VALUE;
+    }
+
+    void receive(int device, int messages) {
+        listeners.getLast().receive(device, messages);
+    }
+
+    void replaceListener() {
+        finishListeners();
+        listeners.add(
+                world.transport == SimulatedSetup.Transport.TCP
+                        ? new SimulatedTcpListener(this)
+                        : new SimulatedUdpListener(this));
+    }
+
+    private void finishListeners() {
+        for (var listener : listeners) {
+            listener.finish();
+            listener.withReplays(Replays::finish);
+        }
+    }
+
+    private void runPeriodicTasks() {
+        for (var each : routes.all) {
+            if (each.check()) {
+                cut(each.director, RejectionCause.DIRECTOR_TIMEOUT);
+            }
+        }
+        routes.watch(SimulatedHealth.TICK_MILLIS);
+        if (routes.pollFallback()) {
+            world.note("switches", "fallback");
+            reroute();
+        }
+        for (var listener : listeners) {
+            listener.runPeriodicTasks();
+            listener.withReplays(Replays::runPeriodicTasks);
+        }
+        listeners.removeIf(each -> each.hasEnded() && (each.replays == null || each.replays.hasEnded()));
+        unread.runPeriodicTasks(world.time.nanos());
+        if (!listens()) {
+            shutDown();
+        }
+    }
+
+    void reroute() {
+        routes.watch(0);
+        for (var listener : listeners) {
+            listener.reroute();
+            listener.withReplays(Replays::check);
+        }
+    }
+
+    void cut(SimulatedCollector director, RejectionCause cause) {
+        routes.watch(0);
+        var state = routes.all.get(director.index).endpoint.director();
+        for (var listener : listeners) {
+            listener.cut(state, cause);
+            listener.withReplays(replays -> replays.cut(state, cause));
+        }
+    }
+
+    void stop() {
+        deadlineMillis = world.time.millis() + SHUTDOWN_MILLIS;
+        finishListeners();
+    }
+
+    private void shutDown() {
+        unread.recallUnlessHealthy();
+        if (world.time.millis() >= deadlineMillis) {
+            for (var listener : listeners) {
+                listener.cutAll();
+                listener.withReplays(Replays::close);
+            }
+        }
+        if (listeners.stream()
+                .allMatch(each -> each.inFlight() == 0 && (each.replays == null || each.replays.inFlight() == 0))) {
+            routes.all.forEach(SimulatedHealth::onStop);
+            if (mount != null) {
+                mount.close();
+            }
+            var ledger = counters.ledger.balance();
+            MessageAudit.require(
+                    ledger.waiting() == 0 && bufferedBytes == 0, "the ledger does not balance after a stop", ledger);
+            for (var each : routes.all) {
+                MessageAudit.require(each.endpoint.director().inFlight() == 0, "left in flight", each.director);
+            }
+            kill();
+        }
+    }
+
+    void kill() {
+        world.note("ends with", counters.ledger.balance());
+        timers.running = false;
+        if (mount != null) {
+            mount.kill();
+        }
+        onEnded.run();
+    }
+
+    long messagesInDoubt() {
+        long messages = unread.messages();
+        for (var listener : listeners) {
+            messages += listener.messagesInDoubt();
+        }
+        return messages;
+    }
+
+    void checkMemory() {
+        long bytesMax = mount == null ? 0 : REPLAY_BYTES_MAX;
+        for (var listener : listeners) {
+            bytesMax += listener.bufferedBytesMax();
+        }
+        if (bufferedBytes > bytesMax) {
+            throw new AssertionError("too much memory: " + bufferedBytes);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+
+/// The configuration of one schedule. Limits and times are small, so that a few messages reach them.
+///
+/// @param spoolBytes 0 for no spool
+/// @param copy whether datagrams are treated as those of a `copy_to`
+/// @param queueBytes stands for `limits.queue_size`
+record SimulatedSetup(
+        Transport transport,
+        int spoolBytes,
+        boolean copy,
+        int queueBytes,
+        boolean spread,
+        boolean resend,
+        boolean tcpCheck,
+        boolean fallback,
+        int directors,
+        int confirmIntervalMillis) {
+    static final int AMPLE_BYTES = 1 << 20;
+    static final int WINDOW_BYTES = 2048;
+    static final int CONFIRM_TIMEOUT_MILLIS = 5000;
+
+    private static final Map<String, ListenerSettings> PARSED = new ConcurrentHashMap<>();
+
+    enum Transport {
+        UDP,
+        UDP_TO_TCP,
+        TCP
+    }
+
+    static SimulatedSetup random(RandomGenerator random) {
+        int spoolBytes = List.of(0, 3000, AMPLE_BYTES, AMPLE_BYTES).get(random.nextInt(4));
+        return new SimulatedSetup(
+                Transport.values()[random.nextInt(3)],
+                spoolBytes,
+                spoolBytes == 0 && random.nextInt(4) == 0,
+                random.nextInt(3) == 0 ? 2048 : AMPLE_BYTES,
+                random.nextInt(6) == 0,
+                random.nextInt(8) > 0,
+                random.nextInt(6) == 0,
+                random.nextInt(4) == 0,
+                1 + random.nextInt(3),
+                random.nextBoolean() ? 1500 : 8000);
+    }
+
+    boolean hasSpool() {
+        return spoolBytes > 0;
+    }
+
+    ListenerSettings listener(Transport current) {
+        var confirmed = "resend: " + (resend ? "on" : "off") + ", messages: {resend_window: " + WINDOW_BYTES
+                + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + CONFIRM_TIMEOUT_MILLIS
+                + "ms";
+        var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: 3s}, session: "
+                + (spread ? "none" : "source");
+        var yaml = switch (current) {
+            case UDP -> udp;
+            case UDP_TO_TCP -> udp + ", director_protocol: tcp, " + confirmed + "}";
+            case TCP ->
+                "protocol: tcp, framing: lf, spread: " + spread + ", " + confirmed + ", queue_size: " + queueBytes
+                        + "B}";
+        };
+        return PARSED.computeIfAbsent(
+                yaml + (hasSpool() ? ", spool: {}" : ""),
+                text -> TestGatewayOptions.with().listener(text).listenerSettings(new ListenerName("agents")));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.StreamSocket;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A TCP connection as Linux treats it. Each segment takes a millisecond.
+final class SimulatedStream implements StreamSocket {
+    private static final int UNREAD_MAX = 25;
+
+    private final SimulatedWorld world;
+    private final SimulatedHealth health;
+    private final SimulatedCollector director;
+    private final SimulatedTime.OfProcess process;
+    private final StreamSocket.Listener listener;
+    private final List<MessageAudit.Message> written = new ArrayList<>(0);
+
+    /// How many of the written messages have reached the Director's kernel, and how many have left it.
+    private int arrived;
+
+    private int consumed;
+    private long firstWriteMillis;
+    private int windowBytes;
+
+    // The gateway's end.
+    private boolean closed;
+    private boolean outputEnded;
+    private boolean endAcknowledged;
+    private boolean inputEnded;
+    private boolean wasReset;
+
+    // The Director's end.
+    private boolean hasCollector;
+    private boolean endArrived;
+    private boolean halfClosedAtDirector;
+    private boolean closedAtDirector;
+
+    SimulatedStream(
+            SimulatedWorld world,
+            SimulatedHealth health,
+            SimulatedTime.OfProcess process,
+            StreamSocket.Listener listener) {
+        this.world = world;
+        this.health = health;
+        this.director = health.director;
+        this.process = process;
+        this.listener = listener;
+    }
+
+    @Override
+    public void open() {
+        toGateway(() -> {
+            if (!director.accepts()) {
+                health.eject("refused");
+                listener.onConnectFailed(RejectionCause.DIRECTOR_CONNECT_FAILED, "refused");
+                return;
+            }
+            director.streams.add(this);
+            hasCollector = director.condition != SimulatedCollector.Condition.PROXY_WITHOUT_COLLECTOR;
+            if (!hasCollector) {
+                world.time.after(director.retryMillis, this::closeAtDirector);
+            }
+            listener.onConnected();
+        });
+    }
+
+    @Override
+    public void write(ByteBuf data) {
+        world.note("writes to", director);
+        checkWindow(data.readableBytes());
+        var bytes = data.nioBuffer().slice();
+        for (int start = 0, end = 0; end < bytes.limit(); end++) {
+            if (bytes.get(end) == '\n') {
+                written.add(world.audit.parse(bytes, start, end - start));
+                world.audit.onSent(written.getLast());
+                start = end + 1;
+            }
+        }
+        data.release();
+        int count = written.size();
+        world.time.after(1, () -> {
+            arrived = count;
+            if (closedAtDirector) {
+                consume(false);
+                sendReset();
+            } else {
+                serve();
+            }
+        });
+    }
+
+    /// What one connection carries is what one failure repeats. A batch counts with its objects.
+    private void checkWindow(int bytes) {
+        firstWriteMillis = written.isEmpty() ? world.time.millis() : firstWriteMillis;
+        boolean within = windowBytes < SimulatedSetup.WINDOW_BYTES
+                && world.time.millis() - firstWriteMillis
+                        <= world.setup.confirmIntervalMillis() + SimulatedHealth.TICK_MILLIS;
+        MessageAudit.require(within || !world.setup.resend(), "too many duplicates are possible", written);
+        windowBytes += bytes + 192;
+    }
+
+    @Override
+    public void endOutput(Runnable then) {
+        outputEnded = true;
+        world.time.after(1, () -> {
+            endArrived = true;
+            toGateway(() -> endAcknowledged = true);
+            serve();
+        });
+        then.run();
+    }
+
+    @Override
+    public boolean probe() {
+        world.time.after(1, () -> {
+            if (closedAtDirector) {
+                sendReset();
+            }
+        });
+        return true;
+    }
+
+    @Override
+    public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (!outputEnded) {
+            endOutput(() -> {});
+        }
+        for (var message : written) {
+            if (halfClosedAtDirector || !inputEnded) {
+                health.doubt(message, false, false);
+            }
+            if (health.looksSerial && health.endpoint.hold().isTrusted()) {
+                world.audit.allowLoss(message, GuaranteeException.SERIAL_DIRECTOR);
+            }
+        }
+    }
+
+    @Override
+    public void reset() {
+        if (!closed) {
+            closed = true;
+            world.note("reset with", written);
+            written.forEach(world.audit::onFailureShown);
+            world.audit.allowOvertaking(
+                    each -> each.sends >= 3 && written.contains(each), GuaranteeException.SUSPECT_MESSAGES);
+            world.time.after(1, this::closeAtDirector);
+        }
+    }
+
+    @Override
+    public boolean hasOutdatedAddress() {
+        return false;
+    }
+
+    @Override
+    public boolean isWritable() {
+        return !closed && written.size() - consumed < UNREAD_MAX;
+    }
+
+    @Override
+    public boolean isFinished() {
+        return closed || inputEnded && outputEnded;
+    }
+
+    @Override
+    public boolean canProbe() {
+        return true;
+    }
+
+    @Override
+    public StreamSocket.Delivery delivery() {
+        if (closed || wasReset) {
+            return StreamSocket.Delivery.REJECTED;
+        }
+        return inputEnded && endAcknowledged ? StreamSocket.Delivery.ACKNOWLEDGED : StreamSocket.Delivery.PENDING;
+    }
+
+    boolean hasMessages() {
+        return !written.isEmpty();
+    }
+
+    /// Lets the Director read, if it does.
+    void serve() {
+        if (!hasCollector || director.reads()) {
+            consume(hasCollector);
+            if (hasCollector && endArrived) {
+                closeAtDirector();
+            }
+        }
+    }
+
+    private void consume(boolean read) {
+        boolean wasFull = !isWritable();
+        while (consumed < arrived) {
+            world.audit.onArrived(written.get(consumed++), read);
+        }
+        if (wasFull) {
+            toGateway(listener::onWritable);
+        }
+    }
+
+    /// The Director ends its output, and reads on.
+    void halfCloseAtDirector() {
+        if (hasCollector && !halfClosedAtDirector) {
+            halfClosedAtDirector = true;
+            toGateway(() -> {
+                if (outputEnded) {
+                    written.forEach(each -> world.audit.allowLoss(each, GuaranteeException.CLOSE_BY_CHANCE));
+                }
+            });
+            sendEnd();
+        }
+    }
+
+    void onDirectorDied() {
+        if (consumed < arrived && !(halfClosedAtDirector && endArrived)) {
+            sendReset();
+        }
+        closeAtDirector();
+    }
+
+    /// In order, whatever was not read.
+    void closeAtDirector() {
+        if (!closedAtDirector) {
+            closedAtDirector = true;
+            director.streams.remove(this);
+            sendEnd();
+            consume(false);
+        }
+    }
+
+    private void sendEnd() {
+        toGateway(() -> {
+            if (!inputEnded && !wasReset) {
+                world.note("closed with", written);
+                inputEnded = true;
+                listener.onInputEnd();
+            }
+        });
+    }
+
+    /// After the end of the input, only [#delivery] shows it.
+    private void sendReset() {
+        toGateway(() -> {
+            boolean reported = inputEnded || wasReset;
+            wasReset = true;
+            if (!reported) {
+                listener.onBroken(RejectionCause.DIRECTOR_RESET, "reset");
+            }
+        });
+    }
+
+    private void toGateway(Runnable event) {
+        world.time.after(1, () -> {
+            if (!closed && process.running) {
+                event.run();
+            }
+        });
+    }
+}

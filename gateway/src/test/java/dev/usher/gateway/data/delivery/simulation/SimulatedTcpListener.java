@@ -1,0 +1,201 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.BacklogOwner;
+import dev.usher.gateway.data.delivery.BatchOrigins;
+import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.data.delivery.Overflow;
+import dev.usher.gateway.data.delivery.SpoolOverflow;
+import dev.usher.gateway.data.delivery.SpoolTurn;
+import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.TimeoutClock;
+import dev.usher.gateway.data.spool.ConnectionOrder;
+import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The connections of Devices to a syslog listener, which fill the real [SyslogBacklogs] as a `SyslogRelay` does.
+final class SimulatedTcpListener extends SimulatedListener {
+    private final List<Inbound> connections = new ArrayList<>();
+    private boolean closing;
+
+    SimulatedTcpListener(SimulatedProcess process) {
+        super(process);
+    }
+
+    @Override
+    void receive(int device, int messages) {
+        var connection = connections.stream()
+                .filter(each -> each.device == device && each.open)
+                .findAny()
+                .orElseGet(() -> new Inbound(device));
+        if (connection.pressure() == BacklogOwner.Pressure.NONE) {
+            connection.read(Math.min(messages, 25));
+        }
+        if (world.random.nextInt(8) == 0) {
+            connection.endInput();
+        }
+    }
+
+    @Override
+    void runPeriodicTasks() {
+        List.copyOf(connections).forEach(Inbound::runPeriodicTasks);
+    }
+
+    @Override
+    void reroute() {
+        List.copyOf(connections).forEach(Inbound::reroute);
+    }
+
+    @Override
+    void cut(DirectorRuntimeState director, RejectionCause cause) {
+        List.copyOf(connections).forEach(each -> each.backlogs.cut(director, cause));
+    }
+
+    @Override
+    void finish() {
+        closing = true;
+        List.copyOf(connections).forEach(Inbound::endInput);
+    }
+
+    @Override
+    void cutAll() {
+        List.copyOf(connections).forEach(Inbound::end);
+    }
+
+    @Override
+    int inFlight() {
+        return connections.size();
+    }
+
+    @Override
+    boolean hasEnded() {
+        return closing && connections.isEmpty();
+    }
+
+    @Override
+    long messagesInDoubt() {
+        return 0;
+    }
+
+    @Override
+    long bufferedBytesMax() {
+        return connections.size()
+                * (world.setup.queueBytes()
+                        + 6L * SimulatedSetup.WINDOW_BYTES * (world.setup.spread() ? world.directors.size() : 1));
+    }
+
+    private final class Inbound implements BacklogOwner {
+        private final int device;
+        private final IpAddress source;
+        private final SimulatedRoutes.Selector directors = process.routes.new Selector();
+        private final MessageAccounting accounting = new MessageAccounting(process.counters, directors);
+        private final TimeoutClock clock = new TimeoutClock(world.time.nanos());
+        private final ConnectionOrder.Place place;
+        private final SyslogBacklogs backlogs;
+        private boolean open = true;
+
+        Inbound(int device) {
+            this.device = device;
+            this.source = SimulatedWorld.addressOf(device);
+            world.note("connects: device", device);
+            if (connections.stream().anyMatch(each -> each.device == device)) {
+                world.onNewPath(each -> each == device);
+            }
+            var spool = process.spool();
+            this.place = (spool == null ? new ConnectionOrder() : spool.connections).add(source);
+            this.backlogs = new SyslogBacklogs(
+                    syslog(),
+                    new SimulatedUpstream(process, syslog(), directors),
+                    accounting,
+                    () -> spool == null
+                            ? Overflow.WAIT
+                            : new SpoolOverflow(
+                                    spool, source, new SpoolTurn.OfConnection(source, place), syslog().queueTimeout()),
+                    this);
+            place.hold(() -> execute(backlogs::advance));
+            connections.add(this);
+            reroute();
+        }
+
+        void read(int messages) {
+            backlogs.chooseReceivers();
+            for (int i = 0; i < messages; i++) {
+                var bytes = world.audit.receive(device).bytes();
+                backlogs.nextQueue()
+                        .append(1, bytes.length + 1, 24, false)
+                        .writeBytes(bytes)
+                        .writeByte('\n');
+            }
+            accounting.count(Outcome.RECEIVED, messages);
+            backlogs.advance();
+        }
+
+        void runPeriodicTasks() {
+            clock.tick(world.time.nanos());
+            if (open) {
+                if (!backlogs.isSpoolFull()) {
+                    place.onStillOpen(pressure() == BacklogOwner.Pressure.NONE);
+                }
+                backlogs.update();
+            }
+            backlogs.runPeriodicTasks(world.time.nanos());
+        }
+
+        void reroute() {
+            directors.reroute(process.routes.hasOwnRoute(source));
+            if (open) {
+                backlogs.update();
+            }
+            backlogs.advance();
+        }
+
+        void endInput() {
+            open = false;
+            backlogs.finish();
+            backlogs.advance();
+        }
+
+        void end() {
+            if (connections.remove(this)) {
+                backlogs.abort();
+                place.leave();
+            }
+        }
+
+        @Override
+        public void onQueueChanged() {
+            if (!open && backlogs.isFinished()) {
+                end();
+            } else if (!open && backlogs.isIdle()) {
+                place.leave();
+            }
+        }
+
+        @Override
+        public TimeoutClock clock() {
+            return clock;
+        }
+
+        @Override
+        public BatchOrigins origins() {
+            return BatchOrigins.ofConnection(new SpoolOrigin(source, 1, source, 1, "", ""));
+        }
+
+        @Override
+        public BacklogOwner.Pressure pressure() {
+            return backlogs.waitingBytes() >= syslog().queueBytes()
+                    ? BacklogOwner.Pressure.FULL
+                    : BacklogOwner.Pressure.NONE;
+        }
+
+        @Override
+        public boolean isClosing() {
+            return closing;
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.delivery.UnreadLedger;
+import dev.usher.gateway.data.delivery.UpstreamCallbacks;
+import dev.usher.gateway.data.state.EndpointHealth;
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledHeapByteBuf;
+
+/// Gives the syslog code simulated connections, timers and memory.
+record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, DirectorSelector directors)
+        implements UpstreamCallbacks {
+    /// Native memory and the detection of leaks would take most of the time. The process counts the bytes instead.
+    private static final ByteBufAllocator HEAP = new AbstractByteBufAllocator() {
+        @Override
+        protected ByteBuf newHeapBuffer(int capacity, int capacityMax) {
+            return new UnpooledHeapByteBuf(this, capacity, capacityMax);
+        }
+
+        @Override
+        protected ByteBuf newDirectBuffer(int capacity, int capacityMax) {
+            return newHeapBuffer(capacity, capacityMax);
+        }
+
+        @Override
+        public boolean isDirectBufferPooled() {
+            return false;
+        }
+    };
+
+    @Override
+    public long nowNanos() {
+        return process.world.time.nanos();
+    }
+
+    @Override
+    public long epochMillis() {
+        return process.world.time.epochMillis();
+    }
+
+    @Override
+    public Timers timers() {
+        return process.timers;
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return HEAP;
+    }
+
+    @Override
+    public long nextScheduleNumber() {
+        return process.world.random.nextInt(100);
+    }
+
+    @Override
+    public UnreadLedger unreadMessages() {
+        return process.unread;
+    }
+
+    @Override
+    public StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener listener) {
+        return new SimulatedStream(process.world, process.routes.of(endpoint), process.timers, listener);
+    }
+
+    @Override
+    public void checkHold(EndpointHealth endpoint) {
+        if (endpoint.hold().want(nowNanos())) {
+            new HoldCheck(endpoint.hold(), settings, new OfHoldCheck(this, endpoint)).start();
+        }
+    }
+
+    @Override
+    public void onDirectorFailure(EndpointHealth endpoint, String reason) {
+        process.world.note(reason, endpoint);
+    }
+
+    @Override
+    public void onDirectorStalled(EndpointHealth endpoint) {
+        process.world.note("stalled", endpoint);
+    }
+
+    @Override
+    public void onMessagesSuspect(EndpointHealth endpoint) {
+        process.world.note("suspect at", endpoint);
+        process.world.audit.allowCountedLosses();
+    }
+
+    @Override
+    public void onMessagesLost(long count, String reason) {
+        if (count > 0) {
+            process.world.note(reason, count);
+        }
+    }
+
+    @Override
+    public void addBufferedBytes(long change) {
+        process.bufferedBytes += change;
+    }
+
+    @Override
+    public boolean isMemoryShort() {
+        return false;
+    }
+
+    @Override
+    public RejectionCause onInternalError(Throwable error) {
+        throw new AssertionError("internal error: " + error, error);
+    }
+
+    private record OfHoldCheck(SimulatedUpstream upstream, EndpointHealth endpoint) implements HoldCheck.Environment {
+        @Override
+        public long nowNanos() {
+            return upstream.nowNanos();
+        }
+
+        @Override
+        public Timers timers() {
+            return upstream.timers();
+        }
+
+        @Override
+        public StreamSocket newSocket(StreamSocket.Listener listener) {
+            return upstream.newSocket(endpoint, listener);
+        }
+
+        @Override
+        public void eject(String reason) {
+            upstream.process.routes.of(endpoint).eject(reason);
+        }
+
+        @Override
+        public void warn(String predicate) {
+            upstream.process.world.note(predicate, endpoint);
+            var health = upstream.process.routes.of(endpoint);
+            health.looksSerial = upstream.process.world.time.millis() - health.director.changedMillis < 5;
+        }
+
+        @Override
+        public boolean isObsolete() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.spool.SimulatedDisk;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// What outlasts the gateway's processes in one schedule: the disk, the Directors and the configuration.
+final class SimulatedWorld {
+    static final int DEVICES = 3;
+
+    final RandomGenerator random;
+    final SimulatedSetup setup;
+    final SimulatedTime time = new SimulatedTime();
+    final MessageAudit audit;
+    final SimulatedDisk disk;
+
+    /// Those of the main cluster, and last the one of the standby cluster.
+    final List<SimulatedCollector> directors = new ArrayList<>();
+
+    SimulatedSetup.Transport transport;
+    Routing routing = Routing.ALL_TO_MAIN;
+
+    private final @Nullable Consumer<String> trace;
+
+    enum Routing {
+        ALL_TO_MAIN,
+        ALL_TO_STANDBY,
+        FIRST_DEVICE_TO_STANDBY
+    }
+
+    SimulatedWorld(long seed, @Nullable Consumer<String> trace) {
+        this.trace = trace;
+        this.random = new SplittableRandom(seed);
+        this.setup = SimulatedSetup.random(random);
+        this.transport = setup.transport();
+        this.audit = new MessageAudit(setup, this::note);
+        this.disk = new SimulatedDisk(random, time);
+        for (int i = 0; i <= setup.directors(); i++) {
+            directors.add(new SimulatedCollector(i, this));
+        }
+        note("setup", setup);
+    }
+
+    void note(String what, Object subject) {
+        if (trace != null) {
+            trace.accept(time.millis() + " " + what + " " + subject);
+        }
+    }
+
+    static IpAddress addressOf(int device) {
+        return IpAddress.v4(0x0a00_0001 + device);
+    }
+
+    /// The messages that a new process would find on the disk.
+    Set<MessageAudit.Message> stored() {
+        var found = new HashSet<MessageAudit.Message>();
+        if (setup.hasSpool()) {
+            disk.forEachStored(batch -> batch.forEachMessage((start, length) -> {
+                var message = audit.parse(batch.payload(), start, length);
+                MessageAudit.require(
+                        batch.origin().source().equals(addressOf(message.device)),
+                        "spooled with another source",
+                        message);
+                found.add(message);
+            }));
+        }
+        return found;
+    }
+
+    /// New messages of these Devices take another path than those in the gateway's memory, but follow those on disk.
+    void onNewPath(IntPredicate devices) {
+        var stored = stored();
+        audit.allowOvertaking(
+                each -> devices.test(each.device) && !stored.contains(each), GuaranteeException.TWO_PATHS);
+    }
+}
