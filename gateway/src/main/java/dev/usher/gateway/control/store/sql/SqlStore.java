@@ -12,7 +12,6 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
 import dev.usher.gateway.control.store.sql.SqlDatabase.ConnectionUse;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
-import dev.usher.gateway.data.state.FallbackSwitch.Availability;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
