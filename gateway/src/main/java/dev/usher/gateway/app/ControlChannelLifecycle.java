@@ -19,7 +19,7 @@ import dev.usher.gateway.control.cluster.SidecarDrainTargets;
 import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -90,7 +90,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
     /// Transport security between this gateway and the sidecars of `cluster`; null while no keys can be
     /// issued for it.
     @Nullable
-    SidecarToSidecarEncryption transportSecurity(ClusterSettings cluster) {
+    SidecarToSidecarEncryption transportSecurity(ClusterSidecars cluster) {
         if (!cluster.tls().enabled()) {
             return new SidecarToSidecarEncryption.Plaintext();
         }

@@ -120,6 +120,7 @@ class ReleasedStoresIT {
                     .join()
                     .orElseThrow()
                     .settings()
+                    .coordination()
                     .tls()
                     .storedKey();
 

@@ -56,10 +56,8 @@ final class DeleteCommand extends NamedObjectsCommand {
     private String question(List<JsonObject> objects) throws IOException {
         var consequence = switch (kind) {
             case CLUSTER ->
-                "Its traffic and its tokens end; its Directors remain"
-                        + (objects.stream().anyMatch(ResourceSettings::isPool)
-                                ? " if they were standalone before. "
-                                : ". ");
+                "Its traffic and its tokens end; "
+                        + ClusterFormat.ofAll(objects).afterDeletion() + ". ";
             case TOKEN -> "Agents that use it are disconnected. ";
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER -> "";
         };

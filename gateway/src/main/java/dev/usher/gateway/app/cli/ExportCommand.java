@@ -47,7 +47,7 @@ final class ExportCommand extends ApiCommand {
         for (var kind : only == null ? ResourceKind.OBJECTS : List.of(only)) {
             var objects = names.isEmpty()
                     ? reader.all(kind).stream()
-                            .filter(object -> kind != ResourceKind.DIRECTOR || !ResourceSettings.isPool(object))
+                            .filter(object -> kind != ResourceKind.DIRECTOR || !"pool".equals(object.getValue("type")))
                             .filter(object -> !"yaml".equals(object.getValue("source"))
                                     && object.getValue("revoked_at") == null
                                     && object.getValue("replaced_by") == null)

@@ -110,14 +110,14 @@ final class ManifestPlanner {
 
     /// Gives a cluster what the manifest says about its new Directors, which the dry run cannot know yet.
     private void completeDirectors(ManifestEntry cluster, JsonObject body, JsonObject current) {
-        boolean pool = ResourceSettings.isPool(body) || ResourceSettings.isPool(current);
-        var inherited = pool ? ResourceSettings.INHERITED.without("port") : ResourceSettings.INHERITED;
-        for (var member : AdminApiClient.objects(body, "directors")) {
+        var format = ClusterFormat.of(current.isEmpty() ? body : current);
+        var inherited = format.inheritedKeys();
+        for (var member : format.mayJoin(body, current)) {
             var director = entries.get("director " + member.getValue("name"));
             if (director != null && !ResourceSettings.directors(current).containsKey(director.name())) {
                 ResourceSettings.pick(director.settings(), inherited).getMap().forEach(member.getMap()::putIfAbsent);
                 var type = Objects.toString(body.getValue("type"), "self_managed");
-                if (!pool && director.settings().getValue("type") instanceof String own && !own.equals(type)) {
+                if (director.settings().getValue("type") instanceof String own && !format.admits(own, type)) {
                     mistakes.add(director.mistake("/type", own + " (expected: " + type + ", like " + cluster + ")"));
                 }
             }
@@ -161,7 +161,7 @@ final class ManifestPlanner {
         }
         var body = entry.settings().copy();
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
-        if (kind == ResourceKind.CLUSTER && ResourceSettings.isPool(current)) {
+        if (kind == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, current);
         }
         var result = dryRun(entry, current, body);

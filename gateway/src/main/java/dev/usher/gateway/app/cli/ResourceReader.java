@@ -60,7 +60,7 @@ record ResourceReader(AdminApiClient client, String cluster, boolean onlyPools) 
     }
 
     static void requirePool(JsonObject cluster) throws IOException {
-        if (!ResourceSettings.isPool(cluster)) {
+        if (ClusterFormat.of(cluster) != ClusterFormat.POOL) {
             throw new IOException(
                     ResourceKind.CLUSTER.label(cluster) + " is " + cluster.getString("type") + " (expected: a pool)");
         }

@@ -52,33 +52,15 @@ final class ResourceSettings {
     }
 
     private static JsonObject ofCluster(JsonObject cluster) {
-        var directors =
-                AdminApiClient.objects(cluster, "directors").stream().map(director -> ofMember(director, cluster));
+        var format = ClusterFormat.of(cluster);
+        var directors = AdminApiClient.objects(cluster, "directors").stream().map(format::memberSettings);
         var settings = pick(cluster, "name", "type", "enabled")
                 .mergeIn(pick(cluster, ClusterSettings.API_KEYS))
                 .put("tls", pick(cluster.getJsonObject("tls"), ClusterTls.API_KEYS))
                 .put("directors", new JsonArray(directors.toList()));
         settings.remove(cluster.getValue("discover") == null ? "discover" : "directors");
-        if (isPool(cluster)) {
-            List.of("port", "plaintext", "tls", "update").forEach(settings::remove);
-        }
+        format.unusedKeys().forEach(settings::remove);
         return settings;
-    }
-
-    private static JsonObject ofMember(JsonObject director, JsonObject cluster) {
-        var settings = pick(director, DirectorSettings.KEYS);
-        return isPool(cluster)
-                ? settings.put("enabled", director.getValue("enabled_itself", director.getValue("enabled")))
-                : settings;
-    }
-
-    /// Whether an object or a manifest entry has the type `pool`, by name, by `discover` or by a Director in the short
-    /// form.
-    static boolean isPool(JsonObject object) {
-        return "pool".equals(object.getValue("type"))
-                || object.getValue("discover") != null
-                || (object.getValue("directors") instanceof JsonArray list
-                        && list.stream().anyMatch(String.class::isInstance));
     }
 
     /// The settings without the ports that Directors have from their cluster, so that they follow a change of it.

@@ -98,19 +98,12 @@ final class ResourceTable {
     }
 
     private static JsonObject cluster(JsonObject cluster) {
-        var quorum = cluster.getJsonObject("quorum");
-        boolean pool = ResourceSettings.isPool(cluster);
-        var missing = quorum.getBoolean("forming", false) ? ", forming" : ", lost";
+        var format = ClusterFormat.of(cluster);
         return cells(cluster, "name", "type")
                 .put("STATE", condition(cluster).getString("state"))
-                .put("UPDATE", pool ? null : Objects.toString(cluster.getValue("cluster_update_status"), "idle"))
+                .put("UPDATE", format.updateCell(cluster))
                 .put("DIRECTORS", directorCounts(cluster))
-                .put(
-                        "QUORUM",
-                        pool
-                                ? null
-                                : quorum.getInteger("have") + " present, " + quorum.getInteger("need") + " needed"
-                                        + (quorum.getBoolean("ok") ? "" : missing));
+                .put("QUORUM", format.quorumCell(cluster));
     }
 
     /// As in the console: `2 up 1 drained`.

@@ -126,9 +126,9 @@ record SidecarConfigurations(
                 .setProbe(probe(cluster.policies()));
         cluster.directors().forEach(director -> configuration.addDirectors(director(director)));
         joining.forEach(director -> configuration.addJoining(director(director)));
-        if (!cluster.tls().enabled()) {
+        if (!cluster.coordination().tls().enabled()) {
             return configuration
-                    .setPlaintextAccepted(cluster.plaintextAccepted())
+                    .setPlaintextAccepted(cluster.coordination().plaintextAccepted())
                     .build();
         }
         var meshAuthority = authority.authorityCertificate(cluster.name()).getEncoded();

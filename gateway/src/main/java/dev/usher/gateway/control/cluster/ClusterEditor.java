@@ -14,11 +14,11 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.cluster.rules.MemberChanges;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
+import dev.usher.gateway.control.cluster.rules.SidecarOperation;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
-import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.RunningGateway;
@@ -26,6 +26,7 @@ import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -75,7 +76,7 @@ public final class ClusterEditor {
         return ChangePlan.execute(store, dryRun, records -> {
             var violations = new RuleViolationCollector();
             var context = validationContext(records);
-            var body = violations.read(json, section -> ClusterRequestBody.create(section, context));
+            var body = violations.read(json, section -> ClusterRules.readNew(section, context));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
@@ -101,18 +102,13 @@ public final class ClusterEditor {
         var directors = settings.directors().stream()
                 .map(director -> director.name().value())
                 .collect(Collectors.joining(", "));
+        var rules = ClusterRules.memberRules(settings.type());
         var description = "type: " + settings.type().label()
-                + (settings.isPool()
-                        ? "; directors: " + directors
-                        : "; port: " + settings.coordinationPort()
-                                + "; directors: " + directors + "; tls.enabled: "
-                                + settings.tls().enabled())
+                + "; " + rules.describe(directors, settings.coordination())
                 + "; access.restriction.enabled: "
                 + settings.access().restriction().enabled() + "; access.tokens.enabled: "
                 + settings.access().tokens().enabled() + (settings.enabled() ? "" : "; disabled");
-        var members = settings.isPool()
-                ? MemberChanges.ofPool(context, body, settings, row.createdEpochMillis())
-                : MemberChanges.only(settings.enabled() ? List.of() : ClusterRules.disabledDirectors(context, row));
+        var members = rules.rowsOfNew(context, body, row);
         return ChangePlan.changed(
                 row,
                 violations.warnings(),
@@ -129,14 +125,11 @@ public final class ClusterEditor {
         return change(name, expectedRevision, dryRun, (context, row, gateways) -> {
             var violations = new RuleViolationCollector();
             var settings = row.settings();
-            var body = violations.read(json, section -> ClusterRequestBody.update(section, settings, context));
+            var body = violations.read(json, section -> ClusterRules.readChange(section, settings, context));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
             }
             var tls = tlsValidator.validate(body, settings.type(), violations);
-            var directors = settings.isPool()
-                    ? List.<DirectorRow>of()
-                    : ClusterRules.directorsToEnable(context, row, body, violations);
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
                 after = headerSecrets.seal(after, settings, violations);
@@ -145,9 +138,8 @@ public final class ClusterEditor {
             if (after == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
             }
-            var members = settings.isPool()
-                    ? MemberChanges.ofPool(context, body, after.settings(), ticker.epochMillis())
-                    : MemberChanges.only(directors);
+            var members = ClusterRules.memberRules(settings.type())
+                    .rowsOfChange(context, body, after.settings(), ticker.epochMillis());
             return updatePlan(author, "UpdatedCluster", row, after, members, violations);
         });
     }
@@ -201,8 +193,8 @@ public final class ClusterEditor {
         }
         return change(name, expectedRevision, dryRun, (context, row, _) -> {
             var directors = enabled
-                    ? ClusterRules.restoredDirectors(context, row)
-                    : ClusterRules.disabledDirectors(context, row);
+                    ? MemberChanges.restoredDirectors(context, row)
+                    : MemberChanges.disabledDirectors(context, row);
             return updatePlan(
                     author,
                     action,
@@ -239,7 +231,7 @@ public final class ClusterEditor {
             if (!violations.isEmpty()) {
                 return ChangePlan.rejected(violations);
             }
-            var released = ClusterRules.releasedDirectors(context, row);
+            var released = MemberChanges.releasedDirectors(context, row);
             List<Consumer<ChangeTransaction>> writes = new ArrayList<>();
             writes.add(changes -> changes.removeCluster(name));
             if (row.settings().type() == ManagementMode.MANAGED) {
@@ -265,23 +257,27 @@ public final class ClusterEditor {
             if (row == null) {
                 return new ChangeResult.NotFound<>();
             }
-            if (row.settings().type() != ManagementMode.SELF_MANAGED) {
-                return new ChangeResult.Rejected<>(List.of(new RuleViolation(
-                        "",
-                        Code.NOT_SELF_MANAGED,
-                        row.settings().isPool()
-                                ? "cluster " + name + " is a pool (expected: self_managed; a pool has no sidecars)"
-                                : "cluster " + name
-                                        + " is managed (expected: self_managed; gateways configure the sidecars of"
-                                        + " managed clusters themselves)")));
-            }
             var gateways = new LinkedHashSet<>(records.gatewayAddresses());
             if (!address.isEmpty()) {
                 gateways.add(address);
             }
-            return new ChangeResult.Done<>(
-                    SidecarConfigWriter.write(row.settings(), row.joining(), List.copyOf(gateways)), false, List.of());
+            return SidecarOperation.CONFIGURATION_FILE.run(
+                    row.settings(),
+                    sidecars -> sidecarFile(row, sidecars, List.copyOf(gateways)),
+                    ChangeResult.Rejected::new);
         });
+    }
+
+    private static ChangeResult<String> sidecarFile(ClusterRow row, ClusterSidecars sidecars, List<String> gateways) {
+        if (sidecars.isManaged()) {
+            return new ChangeResult.Rejected<>(List.of(new RuleViolation(
+                    "",
+                    Code.NOT_SELF_MANAGED,
+                    "cluster " + row.name() + " is managed (expected: self_managed; gateways configure the sidecars of"
+                            + " managed clusters themselves)")));
+        }
+        return new ChangeResult.Done<>(
+                SidecarConfigWriter.write(row.settings(), row.joining(), gateways), false, List.of());
     }
 
     private static ChangePlan<ClusterRow> updatePlan(

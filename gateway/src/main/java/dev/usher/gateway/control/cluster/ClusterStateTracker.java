@@ -1,7 +1,9 @@
 package dev.usher.gateway.control.cluster;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.cluster.ClusterMembers;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
@@ -175,6 +177,15 @@ public final class ClusterStateTracker {
         sidecars.setUpdateStatus(cluster, status);
     }
 
+    public void removeUpdateStatus(ClusterName cluster) {
+        sidecars.removeUpdateStatus(cluster);
+    }
+
+    /// The sidecars of all clusters that have some.
+    public List<ClusterSidecars> clusterSidecars() {
+        return state.clusterSidecars();
+    }
+
     /// The settings of all clusters.
     public List<ClusterSettings> settings() {
         return state.clusters();
@@ -227,8 +238,19 @@ public final class ClusterStateTracker {
         return state.view(cluster, sidecars, ticker.nanos());
     }
 
+    public SidecarsWithCurrentState view(ClusterSidecars cluster) {
+        var name = cluster.name();
+        return new SidecarsWithCurrentState(
+                cluster, state.rosters().get(name), sidecars.updateStatus(name), ticker.nanos());
+    }
+
+    /// The current state of each Director of `cluster`.
+    public List<DirectorWithCurrentState> directors(ClusterMembers cluster) {
+        return state.directors(cluster, sidecars, ticker.nanos());
+    }
+
     /// Whether the roster of a cluster is connected, or one of its sidecars has a control stream here.
-    public boolean hasSidecars(ClusterSettings cluster) {
+    public boolean hasSidecars(ClusterSidecars cluster) {
         var roster = state.rosters().get(cluster.name());
         return (roster != null && roster.connected())
                 || cluster.directors().stream()

@@ -1,6 +1,8 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.gateway.core.config.cluster.ClusterMembers;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -19,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// State of all clusters, from which follows whether each Director may be picked. *Immutable:* every change
 /// returns a new instance.
 ///
+/// @param clusterSidecars of the clusters that have some; only they have rosters
 /// @param holds deadlines of all holds; only of Directors that exist
 /// @param reportedDrains of the Directors whose roster entries say that they are draining
 /// @param rosters the latest roster of each cluster
 /// @param hadQuorum clusters that had a quorum at least once
 record ClusterStates(
         List<ClusterSettings> clusters,
+        List<ClusterSidecars> clusterSidecars,
         Map<Hold, DrainDeadline> holds,
         Map<DirectorName, ReportedDrain> reportedDrains,
         Map<ClusterName, LastReadClusterRoster> rosters,
@@ -44,6 +48,7 @@ record ClusterStates(
 
     ClusterStates {
         clusters = List.copyOf(clusters);
+        clusterSidecars = List.copyOf(clusterSidecars);
         holds = Map.copyOf(holds);
         reportedDrains = Map.copyOf(reportedDrains);
         rosters = Map.copyOf(rosters);
@@ -51,7 +56,8 @@ record ClusterStates(
     }
 
     static ClusterStates of(List<ClusterSettings> clusters) {
-        return new ClusterStates(clusters, Map.of(), Map.of(), Map.of(), Set.of());
+        return new ClusterStates(
+                clusters, ClusterSettings.sidecarsOf(clusters), Map.of(), Map.of(), Map.of(), Set.of());
     }
 
     /// Replaces the clusters; drops the drains of missing Directors and the rosters of missing clusters.
@@ -60,15 +66,14 @@ record ClusterStates(
                 .flatMap(cluster -> cluster.directors().stream())
                 .map(DirectorSettings::name)
                 .collect(Collectors.toSet());
-        var names = specs.stream()
-                .filter(cluster -> !cluster.isPool())
-                .map(ClusterSettings::name)
-                .collect(Collectors.toSet());
+        var sidecars = ClusterSettings.sidecarsOf(specs);
+        var names = sidecars.stream().map(ClusterSidecars::name).collect(Collectors.toSet());
         var remainingHadQuorum = hadQuorum.stream().filter(names::contains).collect(Collectors.toSet());
         var remainingHolds = new HashMap<>(holds);
         remainingHolds.keySet().removeIf(hold -> !directors.contains(hold.director));
         return new ClusterStates(
                 specs,
+                sidecars,
                 remainingHolds,
                 retainKeys(directors, reportedDrains),
                 retainKeys(names, rosters),
@@ -82,7 +87,7 @@ record ClusterStates(
     }
 
     private ClusterStates withHolds(Map<Hold, DrainDeadline> next) {
-        return new ClusterStates(clusters, next, reportedDrains, rosters, hadQuorum);
+        return new ClusterStates(clusters, clusterSidecars, next, reportedDrains, rosters, hadQuorum);
     }
 
     /// Holds a Director out of rotation, if enough others remain. Of two holds for the same reason the earlier
@@ -167,13 +172,13 @@ record ClusterStates(
         var next = new HashMap<>(reportedDrains);
         next.replaceAll(
                 (name, drain) -> new ReportedDrain(drain.sinceNanos, stored.isUndrainedAfter(name, drain.sinceNanos)));
-        return new ClusterStates(clusters, holds, next, rosters, hadQuorum);
+        return new ClusterStates(clusters, clusterSidecars, holds, next, rosters, hadQuorum);
     }
 
     /// Stores a cluster's latest roster; ignores rosters of unknown clusters.
     ClusterStates withRoster(LastReadClusterRoster roster) {
-        var cluster = clusters.stream()
-                .filter(each -> each.name().equals(roster.cluster()) && !each.isPool())
+        var cluster = clusterSidecars.stream()
+                .filter(each -> each.name().equals(roster.cluster()))
                 .findFirst()
                 .orElse(null);
         if (cluster == null) {
@@ -185,11 +190,12 @@ record ClusterStates(
         if (RosterBasedDirectorExclusion.hasQuorum(cluster, roster)) {
             nextHadQuorum.add(cluster.name());
         }
-        return new ClusterStates(clusters, holds, reportedDrainsAfter(cluster, roster), next, nextHadQuorum);
+        return new ClusterStates(
+                clusters, clusterSidecars, holds, reportedDrainsAfter(cluster, roster), next, nextHadQuorum);
     }
 
     private Map<DirectorName, ReportedDrain> reportedDrainsAfter(
-            ClusterSettings cluster, LastReadClusterRoster roster) {
+            ClusterSidecars cluster, LastReadClusterRoster roster) {
         var next = new HashMap<>(reportedDrains);
         for (var director : cluster.directors()) {
             var entry = roster.entry(director.name());
@@ -203,7 +209,7 @@ record ClusterStates(
     }
 
     /// Whether a Director may be picked, and if not, why.
-    Eligibility eligibility(ClusterSettings cluster, DirectorName director, long now) {
+    Eligibility eligibility(ClusterMembers cluster, DirectorName director, long now) {
         if (!cluster.enabled() || isDisabled(cluster, director)) {
             return Eligibility.DISABLED;
         }
@@ -219,7 +225,7 @@ record ClusterStates(
     }
 
     /// An undrain ends only an operator's drain. That of a stopping sidecar stays, as its Director is about to stop.
-    private boolean isReportedDrainEnded(ClusterSettings cluster, DirectorName director) {
+    private boolean isReportedDrainEnded(ClusterMembers cluster, DirectorName director) {
         var reported = reportedDrains.get(director);
         var roster = rosters.get(cluster.name());
         if (reported == null || !reported.ended || roster == null) {
@@ -229,7 +235,7 @@ record ClusterStates(
         return entry != null && entry.undrainable();
     }
 
-    private static boolean isDisabled(ClusterSettings cluster, DirectorName name) {
+    private static boolean isDisabled(ClusterMembers cluster, DirectorName name) {
         for (var director : cluster.directors()) {
             if (!director.enabled() && director.name().equals(name)) {
                 return true;
@@ -244,12 +250,9 @@ record ClusterStates(
 
     ClusterWithCurrentState view(ClusterSettings cluster, LatestSidecarReports sidecars, long now) {
         var roster = rosters.get(cluster.name());
-        var directors = cluster.directors().stream()
-                .map(director -> view(cluster, director, sidecars, now))
-                .toList();
         return new ClusterWithCurrentState(
                 cluster,
-                directors,
+                directors(cluster, sidecars, now),
                 roster,
                 hadQuorum.contains(cluster.name()),
                 sidecars.targetRevision(cluster),
@@ -257,8 +260,14 @@ record ClusterStates(
                 now);
     }
 
+    List<DirectorWithCurrentState> directors(ClusterMembers cluster, LatestSidecarReports sidecars, long now) {
+        return cluster.directors().stream()
+                .map(director -> view(cluster, director, sidecars, now))
+                .toList();
+    }
+
     private DirectorWithCurrentState view(
-            ClusterSettings cluster, DirectorSettings director, LatestSidecarReports sidecars, long now) {
+            ClusterMembers cluster, DirectorSettings director, LatestSidecarReports sidecars, long now) {
         var roster = rosters.get(cluster.name());
         var entry = roster == null ? null : roster.entry(director.name());
         return new DirectorWithCurrentState(

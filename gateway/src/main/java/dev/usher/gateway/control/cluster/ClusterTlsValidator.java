@@ -5,7 +5,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.store.SecretEncryptor;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -38,8 +38,8 @@ public final class ClusterTlsValidator {
 
     /// The requested settings with their key encrypted; to be used only if no violation was added.
     ClusterTls validate(ClusterRequestBody body, ManagementMode type, RuleViolationCollector violations) {
-        var tls = body.settings().tls();
-        if (!body.tlsGiven() || type == ManagementMode.POOL) {
+        var tls = body.settings().coordination().tls();
+        if (!body.tlsGiven()) {
             return tls;
         }
         if (type == ManagementMode.MANAGED) {
@@ -99,7 +99,7 @@ public final class ClusterTlsValidator {
     /// How to connect to the sidecars of a self-managed cluster with TLS.
     ///
     /// @throws dev.usher.gateway.control.store.SecretDecryptionException if its key was encrypted with another one
-    public static MeshCredentials credentials(ClusterSettings cluster, @Nullable SecretEncryptor encryptor) {
+    public static MeshCredentials credentials(ClusterSidecars cluster, @Nullable SecretEncryptor encryptor) {
         var tls = cluster.tls();
         return tls.credentials(
                 tls.declaredKey() != null

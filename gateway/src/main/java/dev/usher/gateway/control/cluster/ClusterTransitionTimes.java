@@ -83,8 +83,8 @@ public final class ClusterTransitionTimes {
             var addresses = cluster.directors().stream()
                     .map(director -> director.address() + ":" + director.coordinationPort())
                     .toList();
-            var coordination = List.<Object>of(
-                    cluster.enabled(), cluster.tls().enabled(), cluster.tls().certificate(), addresses);
+            var tls = cluster.coordination().tls();
+            var coordination = List.<Object>of(cluster.enabled(), tls.enabled(), tls.certificate(), addresses);
             if (!coordination.equals(times.coordination)) {
                 times.coordination = coordination;
                 times.configured = ticker.epochMillis();

@@ -33,9 +33,9 @@ public record ClusterWithCurrentState(
         return roster == null ? 0 : roster.presentDirectors();
     }
 
-    /// Whether a majority of the configured Directors is present.
+    /// Whether a majority of the configured Directors is present; true where none is needed.
     public boolean hasQuorum() {
-        return roster != null && RosterBasedDirectorExclusion.hasQuorum(settings, roster);
+        return presentDirectors() >= settings.quorum();
     }
 
     /// Whether any sidecar runs another configuration revision than it should; null if unknown for all.

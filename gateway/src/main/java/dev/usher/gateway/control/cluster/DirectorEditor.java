@@ -8,6 +8,7 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DirectorRules;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
+import dev.usher.gateway.control.cluster.rules.SingleDirectorRules;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.control.store.DirectorRow;
@@ -158,7 +159,7 @@ public final class DirectorEditor {
     public CompletableFuture<ChangeResult<DirectorRow>> delete(
             ChangeAuthor author, DirectorName name, @Nullable Long expectedRevision, boolean dryRun) {
         return change(name, expectedRevision, dryRun, (context, row, _) -> {
-            var violations = DirectorRules.checkDelete(context, name);
+            var violations = SingleDirectorRules.checkDelete(context, name);
             return violations.isEmpty()
                     ? ChangePlan.changed(
                             row,
@@ -175,7 +176,7 @@ public final class DirectorEditor {
 
     private static ChangePlan<DirectorRow> setEnabledPlan(
             ValidationContext context, ChangeAuthor author, String action, DirectorRow row, boolean enabled) {
-        var violations = DirectorRules.checkSetEnabled(context, row, enabled);
+        var violations = SingleDirectorRules.checkSetEnabled(context, row, enabled);
         return violations.isEmpty()
                 ? updatePlan(author, action, row, DirectorRules.withEnabled(row, enabled, null))
                 : ChangePlan.rejected(violations);
@@ -205,7 +206,7 @@ public final class DirectorEditor {
             var context = validationContext(records);
             var row = context.director(name);
             if (row == null) {
-                var violations = DirectorRules.checkStandalone(context, name);
+                var violations = SingleDirectorRules.checkStandalone(context, name);
                 return violations.isEmpty() ? ChangePlan.notFound() : ChangePlan.rejected(violations);
             }
             return expectedRevision != null && expectedRevision != row.revision()

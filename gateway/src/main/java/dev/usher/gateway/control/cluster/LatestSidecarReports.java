@@ -47,6 +47,10 @@ final class LatestSidecarReports {
         updateStatuses.put(cluster, status);
     }
 
+    void removeUpdateStatus(ClusterName cluster) {
+        updateStatuses.remove(cluster);
+    }
+
     ClusterUpdateStatus updateStatus(ClusterName cluster) {
         return updateStatuses.getOrDefault(cluster, ClusterUpdateStatus.IDLE);
     }

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterMembers;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
@@ -19,7 +19,7 @@ final class RosterBasedDirectorExclusion {
 
     /// Whether the Director's roster entry takes it out of rotation.
     static boolean isWithdrawn(
-            ClusterSettings cluster, DirectorName director, @Nullable LastReadClusterRoster roster, long now) {
+            ClusterMembers cluster, DirectorName director, @Nullable LastReadClusterRoster roster, long now) {
         if (roster == null || !hasQuorum(cluster, roster)) {
             return false;
         }
@@ -27,8 +27,8 @@ final class RosterBasedDirectorExclusion {
         return entry != null && entry.memberPresent() && isFresh(entry, now) && isOutOfRotation(entry.state());
     }
 
-    static boolean hasQuorum(ClusterSettings cluster, LastReadClusterRoster roster) {
-        return roster.connected() && roster.presentDirectors() >= cluster.majority();
+    static boolean hasQuorum(ClusterMembers cluster, LastReadClusterRoster roster) {
+        return roster.connected() && roster.presentDirectors() >= cluster.quorum();
     }
 
     static boolean isFresh(DirectorRosterEntry entry, long now) {

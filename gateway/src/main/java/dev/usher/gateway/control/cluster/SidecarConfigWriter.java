@@ -53,7 +53,8 @@ final class SidecarConfigWriter {
     }
 
     private String clusterSection() {
-        return "cluster:\n  name: " + quoted(cluster.name().value()) + "\n  port: " + cluster.coordinationPort()
+        return "cluster:\n  name: " + quoted(cluster.name().value()) + "\n  port: "
+                + cluster.coordination().port()
                 + "\n  revision: "
                 + cluster.revision() + "\n" + tlsSection() + "  directors:\n"
                 + entries(cluster.directors()) + (joining.isEmpty() ? "" : "  joining:\n" + entries(joining));
@@ -64,9 +65,10 @@ final class SidecarConfigWriter {
     }
 
     private String tlsSection() {
-        var tls = cluster.tls();
+        var tls = cluster.coordination().tls();
         if (!tls.enabled()) {
-            return "  tls: {enabled: false}\n" + (cluster.plaintextAccepted() ? "  plaintext: accepted\n" : "");
+            return "  tls: {enabled: false}\n"
+                    + (cluster.coordination().plaintextAccepted() ? "  plaintext: accepted\n" : "");
         }
         var key = cluster.name() + ".key";
         if (tls.authorityCertificate().isEmpty()) {
@@ -86,7 +88,7 @@ final class SidecarConfigWriter {
 
     /// Further certificates that sidecars trust while the cluster's key is replaced.
     private String alsoTrusted() {
-        var certificates = cluster.tls().otherTrustedCertificates();
+        var certificates = cluster.coordination().tls().otherTrustedCertificates();
         return certificates.isEmpty() ? "" : "    also_trusted: " + yamlBlock(certificates);
     }
 

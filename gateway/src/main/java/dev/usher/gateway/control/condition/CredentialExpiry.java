@@ -27,7 +27,7 @@ record CredentialExpiry(
     record ValidToken(TokenName name, long expires) {}
 
     static CredentialExpiry of(ClusterSettings cluster, List<ListenerSettings> listeners, @Nullable ValidToken token) {
-        var tls = cluster.tls();
+        var tls = cluster.coordination().tls();
         var certificates = Stream.of(tls.certificate(), tls.authorityCertificate())
                 .filter(pem -> tls.enabled() && !pem.isEmpty())
                 .flatMap(pem -> Pem.validities(pem).stream().limit(1))

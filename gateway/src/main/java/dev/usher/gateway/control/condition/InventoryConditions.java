@@ -165,7 +165,7 @@ public final class InventoryConditions {
     /// Whether a cluster of the inventory has a quorum, and whether it should.
     public Quorum quorum(InventoryCluster cluster) {
         var view = cluster.view();
-        if (view.settings().isPool()) {
+        if (view.settings().sidecars().isEmpty()) {
             return Quorum.UNUSED;
         }
         if (view.hasQuorum()) {
@@ -203,7 +203,7 @@ public final class InventoryConditions {
             RolloutProgress.@Nullable Step step) {
         var name = director.settings().name();
         var status = statuses.get(name);
-        var reported = cluster.view().settings().isPool() ? DirectorRosterEntry.State.UNKNOWN : reported(director);
+        var reported = quorum == Quorum.UNUSED ? DirectorRosterEntry.State.UNKNOWN : reported(director);
         boolean forming = quorum == Quorum.FORMING || quorum == Quorum.AWAITING_CONFIGURATION;
         boolean early = reported == DirectorRosterEntry.State.STARTING
                 || (forming && isRecent(cluster.row().createdEpochMillis()));

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.cluster.rules.OlderGatewayRule;
+import dev.usher.gateway.control.cluster.rules.SidecarOperation;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.rollout.plan.RolloutRequest;
@@ -19,10 +20,10 @@ import dev.usher.gateway.control.store.ClusterGrowth.State;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ManagementMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,18 +67,22 @@ public record GrowthEditor(
             if (expectedRevision != null && expectedRevision != row.revision()) {
                 return ChangePlan.stale(row.revision());
             }
-            var violations = new RuleViolationCollector();
-            var context = ValidationContext.of(
-                    records, declared.get(), director -> reports.apply(director).isPresent());
-            var growth = GrowthRules.start(context, row, json, records.databaseEpochMillis(), violations);
-            if (growth == null) {
-                return ChangePlan.rejected(violations.errors());
-            }
-            checkEstate(records, row.withGrowth(growth), violations);
-            return violations.hasNoErrors()
-                    ? plan(records, author, row, growth)
-                    : ChangePlan.rejected(violations.errors());
+            return SidecarOperation.GROWTH.run(
+                    row.settings(), sidecars -> startPlan(records, author, row, sidecars, json), ChangePlan::rejected);
         });
+    }
+
+    private ChangePlan<GrowthProgress> startPlan(
+            ReadTransaction records, ChangeAuthor author, ClusterRow row, ClusterSidecars sidecars, String json) {
+        var violations = new RuleViolationCollector();
+        var context = ValidationContext.of(
+                records, declared.get(), director -> reports.apply(director).isPresent());
+        var growth = GrowthRules.start(context, row, sidecars, json, records.databaseEpochMillis(), violations);
+        if (growth == null) {
+            return ChangePlan.rejected(violations.errors());
+        }
+        checkEstate(records, row.withGrowth(growth), violations);
+        return violations.hasNoErrors() ? plan(records, author, row, growth) : ChangePlan.rejected(violations.errors());
     }
 
     private void checkEstate(ReadTransaction records, ClusterRow row, RuleViolationCollector violations) {
@@ -162,7 +167,7 @@ public record GrowthEditor(
                 .nextRevision(completed);
         List<Consumer<ChangeTransaction>> writes = new ArrayList<>();
         writes.add(changes -> changes.put(after));
-        if (after.settings().type() == ManagementMode.MANAGED) {
+        if (after.sidecarsOfGrowth().isManaged()) {
             writes.add(changes -> assignSidecars(changes, after, next));
         }
         return ChangePlan.changed(progress(records, after), List.of(), activity(author, after.name(), next), writes);
@@ -199,11 +204,12 @@ public record GrowthEditor(
         if (growth == null) {
             return GrowthProgress.none(row.name());
         }
+        var sidecars = row.sidecarsOfGrowth();
         var current = new HashMap<DirectorName, SidecarStatusReport>();
         row.grownSettings()
                 .directorNames()
                 .forEach(name -> reports.apply(name).ifPresent(report -> current.put(name, report)));
-        if (row.isGrowing() && row.settings().type() == ManagementMode.MANAGED) {
+        if (row.isGrowing() && sidecars.isManaged()) {
             // A report may still be about an earlier attempt with the same names.
             for (var assignment : records.assignments()) {
                 current.computeIfPresent(
@@ -211,7 +217,7 @@ public record GrowthEditor(
                         (_, report) -> report.configRevision() == assignment.revision() ? report : null);
             }
         }
-        return new GrowthGates(row, growth, current, reachable).progress();
+        return new GrowthGates(sidecars, growth, current, reachable).progress();
     }
 
     private CompletableFuture<ChangeResult<GrowthProgress>> change(

@@ -3,10 +3,9 @@ package dev.usher.gateway.control.growth;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.control.store.ClusterGrowth.State;
-import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.Map;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 /// @param reports of the connected sidecars, without managed ones that do not run their assigned configuration yet
 /// @param reachable whether this gateway can connect to a newcomer
 record GrowthGates(
-        ClusterRow row,
+        ClusterSidecars sidecars,
         ClusterGrowth growth,
         Map<DirectorName, SidecarStatusReport> reports,
         Predicate<DirectorSettings> reachable) {
@@ -35,7 +34,7 @@ record GrowthGates(
                         completed || (joining && notJoined(each.name()).isEmpty()),
                         completed || (joining && notHealthy(each).isEmpty())))
                 .toList();
-        return new GrowthProgress(row.name(), growth, newcomers, reason());
+        return new GrowthProgress(sidecars.name(), growth, newcomers, reason());
     }
 
     private String reason() {
@@ -43,7 +42,7 @@ record GrowthGates(
             case PREPARING -> membersNotReady().orElse("");
             case JOINING -> membersNotReady().orElseGet(this::newcomersNotReady);
             case COMPLETED ->
-                isManaged()
+                sidecars.isManaged()
                         ? ""
                         : lacksConfiguration(members().filter(this::hasEarlierSize))
                                 .orElse("");
@@ -52,7 +51,7 @@ record GrowthGates(
     }
 
     private Optional<String> membersNotReady() {
-        return row.settings().enabled()
+        return sidecars.enabled()
                 ? lacksConfiguration(members().filter(name -> !admitsNewcomers(name)))
                 : Optional.of("the cluster is disabled");
     }
@@ -65,8 +64,9 @@ record GrowthGates(
     }
 
     private Optional<String> lacksConfiguration(Stream<DirectorName> directors) {
-        var advice =
-                isManaged() ? "" : "; restart them one at a time with the file of usher download-config " + row.name();
+        var advice = sidecars.isManaged()
+                ? ""
+                : "; restart them one at a time with the file of usher download-config " + sidecars.name();
         return names(directors)
                 .map(names -> "sidecars that have not reported the new configuration: " + names + advice);
     }
@@ -89,7 +89,7 @@ record GrowthGates(
         return reachable.test(newcomer)
                 ? Optional.empty()
                 : Optional.of("the gateway has not reached service "
-                        + row.settings().policies().health().service() + " of " + newcomer.name() + " at "
+                        + sidecars.healthService() + " of " + newcomer.name() + " at "
                         + newcomer.address());
     }
 
@@ -109,11 +109,7 @@ record GrowthGates(
     }
 
     private Stream<DirectorName> members() {
-        return row.directors().stream().map(DirectorSettings::name);
-    }
-
-    private boolean isManaged() {
-        return row.settings().type() == ManagementMode.MANAGED;
+        return sidecars.directors().stream().map(DirectorSettings::name);
     }
 
     private static Optional<String> names(Stream<DirectorName> directors) {

@@ -64,8 +64,7 @@ public final class GrowthPoller {
     private void advance(GrowthEditor editor, ClusterRow row) {
         try {
             row.joining()
-                    .forEach(newcomer ->
-                            probe(newcomer, row.settings().policies().health().service()));
+                    .forEach(newcomer -> probe(newcomer, row.sidecarsOfGrowth().healthService()));
             editor.advance(row.name()).join();
         } catch (RuntimeException e) {
             // The store logs its own outages.

@@ -26,7 +26,7 @@ public final class CertificateGauges {
             return;
         }
         add(out, "estate/authority", ValidityPeriod.of(authority.authorityCertificate()));
-        for (var cluster : clusters) {
+        for (var cluster : ClusterSettings.sidecarsOf(clusters)) {
             if (cluster.usesIssuedCertificates()) {
                 authority
                         .loadedAuthorityCertificate(cluster.name())
@@ -47,13 +47,13 @@ public final class CertificateGauges {
 
     private static void writeSettings(ClusterSettings cluster, GaugeWriter out) {
         var prefix = "cluster/" + cluster.name();
-        if (cluster.tls().enabled()) {
+        var tls = cluster.coordination().tls();
+        if (tls.enabled()) {
             // A chain ends with its first expiry, a list of authorities with its last.
-            Pem.validities(cluster.tls().certificate()).stream()
+            Pem.validities(tls.certificate()).stream()
                     .min(ValidityPeriod.BY_END)
                     .ifPresent(validity -> add(out, prefix + "/certificate", validity));
-            lastToExpire(cluster.tls().authorityCertificate())
-                    .ifPresent(validity -> add(out, prefix + "/ca", validity));
+            lastToExpire(tls.authorityCertificate()).ifPresent(validity -> add(out, prefix + "/ca", validity));
         }
         cluster.policies().services().forEach((name, service) -> {
             if (service.tls() != null) {

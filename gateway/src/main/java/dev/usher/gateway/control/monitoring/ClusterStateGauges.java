@@ -1,18 +1,15 @@
 package dev.usher.gateway.control.monitoring;
 
-import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
+import dev.usher.gateway.control.cluster.SidecarsWithCurrentState;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import java.util.concurrent.TimeUnit;
 
-/// Writes what the control plane knows of each cluster: quorum, update status, and the age of its roster.
+/// Writes what the control plane knows of a cluster's sidecars: quorum, update status, and the age of their roster.
 final class ClusterStateGauges {
     private ClusterStateGauges() {}
 
-    static void write(ClusterWithCurrentState cluster, GaugeWriter out) {
-        if (cluster.settings().isPool()) {
-            return;
-        }
+    static void write(SidecarsWithCurrentState cluster, GaugeWriter out) {
         var name = cluster.settings().name().value();
         out.gauge(
                         "usher_cluster_quorum",

@@ -42,7 +42,7 @@ public final class ConditionGauges {
             rollouts.add(1, labels(name, conditions.ofRollout(settings.name())));
             quorum.add(1, "cluster", name, "state", conditions.quorum(cluster).label());
             present.add(cluster.view().presentDirectors(), "cluster", name);
-            needed.add(settings.isPool() ? 0 : settings.majority(), "cluster", name);
+            needed.add(settings.quorum(), "cluster", name);
         }
     }
 

@@ -30,7 +30,9 @@ public final class ControlPlaneMetrics {
     public void write(GaugeWriter out) {
         writeGateway(out);
         writeTokens(out);
-        api.clusterStates().clusters().forEach(cluster -> ClusterStateGauges.write(cluster, out));
+        for (var sidecars : api.clusterStates().clusterSidecars()) {
+            ClusterStateGauges.write(api.clusterStates().view(sidecars), out);
+        }
         api.clusterStates().settings().forEach(cluster -> writeDiscovery(cluster, out));
         var conditions = api.events().lastConditions();
         if (conditions != null) {

@@ -312,7 +312,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
             lastPublication = () -> publishWithDiscovered(clusters, listeners, copy, complete);
             lastPublication.run();
         }
-        targets.rosterWatchers().updateClusters(clusters);
+        targets.rosterWatchers().updateClusters(ClusterSettings.sidecarsOf(clusters));
     }
 
     private void publishAgain() {

@@ -4,7 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
 import dev.usher.gateway.control.roster.RosterWatchTarget;
 import dev.usher.gateway.control.store.ClusterGrowth;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
@@ -17,17 +17,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one roster watcher for each cluster, from [#start] on.
+/// Runs one roster watcher for the sidecars of each cluster, from [#start] on.
 ///
 /// When a cluster changes, its watcher is updated rather than replaced, so that it keeps what it has read.
 /// *Thread-safe.*
 public final class RosterWatcherRegistry implements AutoCloseable {
 
-    private final Function<ClusterSettings, @Nullable SidecarToSidecarEncryption> security;
+    private final Function<ClusterSidecars, @Nullable SidecarToSidecarEncryption> security;
     private final Ticker ticker;
     private final Consumer<LastReadClusterRoster> listener;
     private final Map<ClusterName, WatchedCluster> watchers = new HashMap<>();
-    private List<ClusterSettings> clusters = List.of();
+    private List<ClusterSidecars> clusters = List.of();
     private Map<ClusterName, ClusterGrowth> growths = Map.of();
     private boolean started;
     private boolean closed;
@@ -41,7 +41,7 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     /// @param security transport security for a cluster's sidecars; null while there are no keys, and the
     /// cluster is not watched
     public RosterWatcherRegistry(
-            Function<ClusterSettings, @Nullable SidecarToSidecarEncryption> security,
+            Function<ClusterSidecars, @Nullable SidecarToSidecarEncryption> security,
             Ticker ticker,
             Consumer<LastReadClusterRoster> listener) {
         this.security = security;
@@ -61,9 +61,9 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         growths = next;
     }
 
-    /// Watches the rosters of exactly these clusters; a pool has none.
-    synchronized void updateClusters(List<ClusterSettings> next) {
-        clusters = next.stream().filter(cluster -> !cluster.isPool()).toList();
+    /// Watches the rosters of exactly these sidecars.
+    synchronized void updateClusters(List<ClusterSidecars> next) {
+        clusters = List.copyOf(next);
         if (!started || closed) {
             return;
         }
@@ -83,14 +83,14 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     }
 
     /// Also those of a growth that was given up: a self-managed sidecar stays until an operator stops it.
-    private List<SidecarMeshAddress> newcomers(ClusterSettings cluster) {
+    private List<SidecarMeshAddress> newcomers(ClusterSidecars cluster) {
         var growth = growths.get(cluster.name());
         return growth == null || growth.state() == ClusterGrowth.State.COMPLETED
                 ? List.of()
                 : RosterWatchTarget.sidecars(growth.newcomers());
     }
 
-    private void startOrUpdate(ClusterSettings cluster, ConnectionSettings connection, @Nullable WatchedCluster old) {
+    private void startOrUpdate(ClusterSidecars cluster, ConnectionSettings connection, @Nullable WatchedCluster old) {
         var keys = security.apply(cluster);
         if (keys == null) {
             return;

@@ -9,7 +9,7 @@ import dev.usher.gateway.control.rollout.plan.ObservedDirector.Health;
 import dev.usher.gateway.control.rollout.plan.TrafficSinceReturn;
 import dev.usher.gateway.control.store.DrainRow;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterMembers;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
@@ -60,18 +60,18 @@ public final class ClusterObserver {
     }
 
     /// Within a transaction: also with the drains that other gateways have stored a moment ago.
-    ObservedCluster observe(ClusterSettings cluster, StoredClusterUpdate stored, ReadTransaction transaction) {
+    ObservedCluster observe(ClusterMembers cluster, StoredClusterUpdate stored, ReadTransaction transaction) {
         var drained = transaction.drains().stream().map(DrainRow::director).collect(Collectors.toSet());
         return observe(cluster, stored.liveGateways(), directorStatuses(), drained);
     }
 
     ObservedCluster observe(
-            ClusterSettings cluster,
+            ClusterMembers cluster,
             Set<String> liveGateways,
             Map<DirectorName, DirectorStatus> byName,
             Set<DirectorName> drained) {
         var directors = new ArrayList<ObservedDirector>();
-        for (var director : clusterStates.view(cluster).directors()) {
+        for (var director : clusterStates.directors(cluster)) {
             var name = director.settings().name();
             directors.add(
                     observeDirector(director, byName.get(name), drained.contains(name), totals(cluster, name, byName)));
@@ -121,7 +121,7 @@ public final class ClusterObserver {
 
     /// The counts since this gateway started.
     private static TrafficSinceReturn totals(
-            ClusterSettings cluster, DirectorName name, Map<DirectorName, DirectorStatus> byName) {
+            ClusterMembers cluster, DirectorName name, Map<DirectorName, DirectorStatus> byName) {
         var own = byName.get(name);
         if (own == null) {
             return TrafficSinceReturn.NONE;

@@ -10,7 +10,8 @@ import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.InternalStateTransaction;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
@@ -20,6 +21,7 @@ import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Outcome;
 import dev.usher.membership.protocol.proto.Update;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +58,7 @@ final class RolloutCoordinator {
     private final UnsavedStepLedgers ledgers = new UnsavedStepLedgers();
     private final ProblemMemory problems = new ProblemMemory();
 
+    private List<DirectorSettings> directors = List.of();
     private @Nullable StoredClusterUpdate stored;
     private long storedChangeCount = -1;
     /// Whether the store was away since `stored` was read.
@@ -75,7 +78,7 @@ final class RolloutCoordinator {
     private long notBetterNanos;
     private String unansweredDirective = "";
 
-    private record Idle(ClusterSettings cluster, StoredClusterUpdate stored, RolloutView view) {}
+    private record Idle(ClusterSidecars cluster, StoredClusterUpdate stored, RolloutView view) {}
 
     /// @param directive to send to the Director of the open step; null for none
     private record Round(
@@ -96,7 +99,8 @@ final class RolloutCoordinator {
     ///
     /// @return null until the store was read
     @Nullable
-    RolloutView check(ClusterSettings cluster, Map<DirectorName, DirectorStatus> statuses) {
+    RolloutView check(ClusterSidecars cluster, Map<DirectorName, DirectorStatus> statuses) {
+        directors = cluster.directors();
         var known = stored;
         var availability = dependencies.store().availability();
         missedChanges |= !availability.reachable();
@@ -129,15 +133,21 @@ final class RolloutCoordinator {
         return availability.writable() ? view : view.withoutStore();
     }
 
+    /// Ends its holds and its status, as a reload may have kept the cluster and its Directors without their sidecars.
+    void retire() {
+        directors.forEach(director -> holds.release(director.name()));
+        dependencies.clusterStates().removeUpdateStatus(name);
+    }
+
     /// The result of the last [#check] if the next one can wait, as there are still neither sidecars nor a rollout.
     @Nullable
-    RolloutView idleView(ClusterSettings cluster) {
+    RolloutView idleView(ClusterSidecars cluster) {
         return idle != null && idle.cluster.equals(cluster) && idle.stored.equals(stored) && isIdle(cluster)
                 ? idle.view
                 : null;
     }
 
-    private boolean isIdle(ClusterSettings cluster) {
+    private boolean isIdle(ClusterSidecars cluster) {
         return !mustWrite
                 && !missedChanges
                 && dependencies.store().availability().writable()
@@ -145,7 +155,7 @@ final class RolloutCoordinator {
     }
 
     /// Tries the decision on what was read last; the one that counts is made again in the transaction.
-    private boolean hasWork(ClusterUpdateRecord state, ClusterSettings cluster, ObservedCluster observed, long now) {
+    private boolean hasWork(ClusterUpdateRecord state, ClusterSidecars cluster, ObservedCluster observed, long now) {
         if (lastRoundSkipped && ticker.nanos() - lastRoundNanos < ROUND_NANOS) {
             return false;
         }
@@ -167,10 +177,10 @@ final class RolloutCoordinator {
     private ClusterUpdatePlanner.Result next(
             ClusterUpdateRecord state,
             CoordinatorLease.Candidate self,
-            ClusterSettings cluster,
+            ClusterSidecars cluster,
             ObservedCluster observed,
             long now) {
-        var update = cluster.policies().update();
+        var update = cluster.update();
         return RULES.next(state.withSettingsOf(dependencies.self().name(), update, now), self, update, observed, now);
     }
 
@@ -214,7 +224,7 @@ final class RolloutCoordinator {
         var rows = transaction.rollouts();
         unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
         var before = StoredClusterUpdate.read(transaction, name, ticker);
-        var cluster = dependencies.repository().cluster(transaction, name).orElse(null);
+        var cluster = dependencies.repository().sidecars(transaction, name).orElse(null);
         boolean waitsForGrowth = before.state().active() == null
                 && !RolloutRepository.checkNotGrowing(transaction, name).isEmpty();
         if (cluster == null || waitsForGrowth) {

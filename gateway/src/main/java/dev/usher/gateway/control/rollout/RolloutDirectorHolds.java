@@ -75,7 +75,7 @@ record RolloutDirectorHolds(ClusterStateTracker clusterStates) {
         }
     }
 
-    private void release(DirectorName director) {
+    void release(DirectorName director) {
         if (clusterStates.deadline(director, HoldReason.ROLLOUT).isPresent()) {
             clusterStates.release(director, HoldReason.ROLLOUT);
         }

@@ -5,15 +5,15 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
-import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolationCollector;
+import dev.usher.gateway.control.cluster.rules.SidecarOperation;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.OperatorRolloutRules;
 import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.InternalStateTransaction;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.Store;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.cluster.PoolKeys;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.List;
@@ -40,6 +40,8 @@ public record RolloutEditor(Store store, RolloutRepository repository, ClusterOb
         }
     }
 
+    private record Request(ChangeAuthor author, Action action, String body, boolean dryRun) {}
+
     /// @param body JSON; may be empty
     public CompletableFuture<ChangeResult<RolloutView>> command(
             ChangeAuthor author, ClusterName name, Action action, String body, boolean dryRun) {
@@ -54,45 +56,45 @@ public record RolloutEditor(Store store, RolloutRepository repository, ClusterOb
                         .orElseGet(ChangePlan::notFound)
                         .outcome();
             }
-            if (cluster.isPool()) {
-                return new ChangeResult.Rejected<>(List.of(new RuleViolation(
-                        "",
-                        RuleViolation.Code.NO_UPDATE_DRIVER,
-                        name + " is a pool (expected: a managed or self_managed cluster; " + PoolKeys.NO_ROLLOUTS
-                                + ")")));
-            }
-            var growing = RolloutRepository.checkNotGrowing(transaction, name);
-            if (!growing.isEmpty() && (action == Action.START || action == Action.UNDO)) {
-                return new ChangeResult.Rejected<>(growing);
-            }
-            var stored = StoredClusterUpdate.read(transaction, name, ticker);
-            var observed = observer.observe(cluster, stored, transaction);
-            long now = stored.readMillis();
-            var state = stored.state()
-                    .withSettingsOf(observer.gateway(), cluster.policies().update(), now);
-            var rules = new OperatorRolloutRules(state, observed, author.user(), now);
-            var result = decide(rules, cluster, action, body.isEmpty() ? "{}" : body);
-            if (result instanceof ChangeResult.Rejected<ClusterUpdateRecord>(var violations)) {
-                return new ChangeResult.Rejected<>(violations);
-            }
-            var done = (ChangeResult.Done<ClusterUpdateRecord>) result;
-            if (done.changed() && !dryRun) {
-                stored.write(transaction.rollouts(), name, done.value());
-                transaction.rollouts().logActivity(activity(author, name, action, done.value()));
-            }
-            var view = RolloutView.of(cluster, stored.withState(done.value()), observed, now);
-            return new ChangeResult.Done<>(view, done.changed(), List.of());
+            var request = new Request(author, action, body.isEmpty() ? "{}" : body, dryRun);
+            return SidecarOperation.ROLLOUT.run(
+                    cluster, sidecars -> apply(transaction, sidecars, request), ChangeResult.Rejected::new);
         });
     }
 
+    private ChangeResult<RolloutView> apply(
+            InternalStateTransaction transaction, ClusterSidecars cluster, Request request) {
+        var name = cluster.name();
+        var action = request.action;
+        var growing = RolloutRepository.checkNotGrowing(transaction, name);
+        if (!growing.isEmpty() && (action == Action.START || action == Action.UNDO)) {
+            return new ChangeResult.Rejected<>(growing);
+        }
+        var stored = StoredClusterUpdate.read(transaction, name, ticker);
+        var observed = observer.observe(cluster, stored, transaction);
+        long now = stored.readMillis();
+        var state = stored.state().withSettingsOf(observer.gateway(), cluster.update(), now);
+        var rules = new OperatorRolloutRules(state, observed, request.author.user(), now);
+        var result = decide(rules, cluster, action, request.body);
+        if (result instanceof ChangeResult.Rejected<ClusterUpdateRecord>(var violations)) {
+            return new ChangeResult.Rejected<>(violations);
+        }
+        var done = (ChangeResult.Done<ClusterUpdateRecord>) result;
+        if (done.changed() && !request.dryRun) {
+            stored.write(transaction.rollouts(), name, done.value());
+            transaction.rollouts().logActivity(activity(request.author, name, action, done.value()));
+        }
+        var view = RolloutView.of(cluster, stored.withState(done.value()), observed, now);
+        return new ChangeResult.Done<>(view, done.changed(), List.of());
+    }
+
     private static ChangeResult<ClusterUpdateRecord> decide(
-            OperatorRolloutRules rules, ClusterSettings cluster, Action action, String body) {
+            OperatorRolloutRules rules, ClusterSidecars cluster, Action action, String body) {
         return switch (action) {
             case START ->
                 withBody(
                         body,
-                        section -> RolloutStartRequestBody.read(
-                                section, cluster.policies().update()),
+                        section -> RolloutStartRequestBody.read(section, cluster.update()),
                         start -> rules.start(start.version(), start.options()));
             case SKIP -> withBody(body, RolloutEditor::readDirector, rules::skip);
             case PAUSE -> withBody(body, RolloutEditor::readNoKeys, _ -> rules.pause());

@@ -1,19 +1,20 @@
 package dev.usher.gateway.control.rollout;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.model.ClusterName;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Drives the [RolloutCoordinator] of each cluster. It never waits for the store, so holds follow sidecars during an
-/// outage too. *Confined to the thread of its timers.*
+/// Drives the [RolloutCoordinator] of each cluster with sidecars. It never waits for the store, so holds follow
+/// sidecars during an outage too. *Confined to the thread of its timers.*
 public final class RolloutPoller {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int CHECKS_PER_IDLE_CHECK = 5;
@@ -49,10 +50,10 @@ public final class RolloutPoller {
     private void checkClusters() {
         boolean checksIdle = checks++ % CHECKS_PER_IDLE_CHECK == 0;
         var statuses = checksIdle ? dependencies.observer().directorStatuses() : null;
-        var names = new HashSet<ClusterName>();
+        var clusters = dependencies.clusterStates().clusterSidecars();
+        retireOthers(clusters);
         var views = new HashMap<ClusterName, RolloutView>();
-        for (var cluster : dependencies.clusterStates().settings()) {
-            names.add(cluster.name());
+        for (var cluster : clusters) {
             var coordinator = coordinators.computeIfAbsent(
                     cluster.name(), name -> new RolloutCoordinator(name, dependencies, this::post));
             var view = checksIdle ? null : coordinator.idleView(cluster);
@@ -68,12 +69,19 @@ public final class RolloutPoller {
                 waitingForStore.add(coordinator);
             }
         }
-        coordinators.keySet().retainAll(names);
         dependencies.repository().remember(views);
-        if (views.size() == names.size() || !dependencies.store().availability().reachable()) {
+        if (views.size() == clusters.size()
+                || !dependencies.store().availability().reachable()) {
             firstReadsDone.complete(true);
         }
         startNextTransaction();
+    }
+
+    private void retireOthers(List<ClusterSidecars> clusters) {
+        var others = new HashMap<>(coordinators);
+        clusters.forEach(cluster -> others.remove(cluster.name()));
+        others.values().forEach(RolloutCoordinator::retire);
+        coordinators.keySet().removeAll(others.keySet());
     }
 
     private void startNextTransaction() {

@@ -5,16 +5,19 @@ import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.GrowthRules;
+import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -63,6 +66,11 @@ public final class RolloutRepository {
                         .withDirectors(served.orElse(row.settings()).directors()));
     }
 
+    /// The sidecars of [#cluster].
+    Optional<ClusterSidecars> sidecars(ReadTransaction transaction, ClusterName name) {
+        return cluster(transaction, name).flatMap(ClusterSettings::sidecars);
+    }
+
     /// Whether the cluster has a rollout that has not ended, or a queued one.
     public boolean hasOpenRollout(ReadTransaction transaction, ClusterName name) {
         var state = StoredClusterUpdate.read(transaction, name, ticker).state();
@@ -83,16 +91,30 @@ public final class RolloutRepository {
     public CompletableFuture<Optional<RolloutView>> view(ClusterName name) {
         var read = store.read(transaction -> cluster(transaction, name).map(cluster -> {
             var stored = StoredClusterUpdate.read(transaction, name, ticker);
-            return RolloutView.of(cluster, stored, observer.observe(cluster, stored, transaction), stored.readMillis());
+            var observed = observer.observe(cluster, stored, transaction);
+            return RolloutView.of(name, cluster.policies().update(), stored, observed, stored.readMillis());
         }));
-        var last = lastViews.get(name);
-        if (last == null) {
+        var fallback = Optional.ofNullable(lastViews.get(name))
+                .map(RolloutView::withoutStore)
+                .or(() -> viewOfPool(name));
+        if (fallback.isEmpty()) {
             return read;
         }
-        var fallback = Optional.of(last.withoutStore());
         return read.exceptionallyCompose(
                         failure -> isStoreAway(failure) ? CompletableFuture.completedFuture(fallback) : read)
                 .completeOnTimeout(fallback, READ_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
+    /// No coordinator remembers a view of a pool, which is known to be idle without the store.
+    private Optional<RolloutView> viewOfPool(ClusterName name) {
+        var nothing = new StoredClusterUpdate(
+                ClusterUpdateRecord.NONE, Map.of(), Set.of(), ticker.epochMillis(), ticker.nanos());
+        return clusterStates.settings().stream()
+                .filter(cluster ->
+                        cluster.name().equals(name) && cluster.sidecars().isEmpty())
+                .findFirst()
+                .map(pool -> observer.observe(pool, Set.of(), observer.directorStatuses(), Set.of()))
+                .map(observed -> new RolloutView(name, nothing, observed, null, null));
     }
 
     static boolean isStoreAway(Throwable failure) {

@@ -3,7 +3,8 @@ package dev.usher.gateway.control.rollout;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.rollout.plan.UpcomingRollout;
 import dev.usher.gateway.control.store.GatewayInstance;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
+import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +20,22 @@ public record RolloutView(
         @Nullable UpcomingRollout upcoming,
         @Nullable String coordinator) {
 
-    static RolloutView of(ClusterSettings cluster, StoredClusterUpdate stored, ObservedCluster observed, long now) {
+    static RolloutView of(ClusterSidecars cluster, StoredClusterUpdate stored, ObservedCluster observed, long now) {
+        return of(cluster.name(), cluster.update(), stored, observed, now);
+    }
+
+    static RolloutView of(
+            ClusterName cluster,
+            @Nullable RollingUpdateSettings update,
+            StoredClusterUpdate stored,
+            ObservedCluster observed,
+            long now) {
         var lease = stored.state().lease();
         return new RolloutView(
-                cluster.name(),
+                cluster,
                 stored,
                 observed,
-                stored.state().upcoming(cluster.policies().update(), observed, now),
+                stored.state().upcoming(update, observed, now),
                 lease.isValid(now) ? GatewayInstance.parse(lease.holder()).name() : null);
     }
 

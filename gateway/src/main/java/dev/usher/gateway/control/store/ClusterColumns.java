@@ -5,6 +5,8 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.ClusterTypeKeys;
+import dev.usher.gateway.core.config.cluster.Coordination;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
@@ -44,18 +46,20 @@ final class ClusterColumns implements RowFormat.Columns {
             return row.unreadable().columns();
         }
         var settings = row.settings();
-        var tls = settings.tls();
+        var coordination = settings.coordination().asWritten();
+        var tls = coordination.tls();
         var restriction = settings.access().restriction();
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies().withSecrets(ClusterColumns::ciphertext))
                 .forEach(policies::put);
         var growth = row.growth() == null ? null : row.growth().encode();
+        var type = StoredType.of(settings.type(), policies.encode());
         return RowFormat.columns(
                 "name", row.name(),
-                "type", StoredType.column(settings.type()),
-                "port", settings.coordinationPort(),
+                "type", type.column(),
+                "port", coordination.port(),
                 "enabled", settings.enabled(),
-                "plaintext_accepted", settings.plaintextAccepted(),
+                "plaintext_accepted", coordination.plaintextAccepted(),
                 "tls_enabled", tls.enabled(),
                 "tls_certificate", tls.certificate(),
                 "tls_authority", tls.authorityCertificate(),
@@ -64,7 +68,7 @@ final class ClusterColumns implements RowFormat.Columns {
                 "restricted", restriction.enabled(),
                 "sources", restriction.sources().stream().map(IpRange::text).toList(),
                 "tokens_demanded", settings.access().tokens().enabled(),
-                "settings", StoredType.settings(settings.type(), policies.encode()),
+                "settings", type.settings(),
                 "revision", row.revision(),
                 "created", row.createdEpochMillis(),
                 "growth", growth);
@@ -101,25 +105,28 @@ final class ClusterColumns implements RowFormat.Columns {
                 json.isPresent() && json.get().remove(SIDECAR_REVISION) instanceof Integer revision ? revision : 1;
         return new ClusterSettings(
                 new ClusterName(text("name")),
-                managementMode(),
-                intNumber("port"),
                 flag("enabled"),
                 sidecarRevision,
-                flag("plaintext_accepted"),
-                new ClusterTls(
-                        flag("tls_enabled"),
-                        text("tls_certificate"),
-                        text("tls_authority"),
-                        null,
-                        understood("tls_key", _ -> secret("tls_key")).orElse(EncryptedSecret.NONE),
-                        // A store copy of format 1 has no such column.
-                        Objects.requireNonNullElse(textOrNull("tls_also_trusted"), "")),
+                coordination(),
                 List.of(),
                 new ClusterAccessSettings(
                         new ClusterAccessSettings.Restriction(
                                 flag("restricted"), understoodItems("sources", IpRange::parse)),
                         new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of())),
                 json.map(this::policies).orElse(ClusterPolicies.DEFAULTS));
+    }
+
+    private Coordination coordination() {
+        var keys = ClusterTypeKeys.of(managementMode());
+        var tls = new ClusterTls(
+                flag("tls_enabled"),
+                text("tls_certificate"),
+                text("tls_authority"),
+                null,
+                understood("tls_key", _ -> secret("tls_key")).orElse(EncryptedSecret.NONE),
+                // A store copy of format 1 has no such column.
+                Objects.requireNonNullElse(textOrNull("tls_also_trusted"), ""));
+        return keys.coordination(intNumber("port"), tls, flag("plaintext_accepted"));
     }
 
     private ClusterPolicies policies(JsonObject json) {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import java.util.List;
@@ -54,6 +55,11 @@ public record ClusterRow(
         long next = revision + 1;
         var revised = newSidecarConfig ? settings.withRevision((int) Math.min(next, Integer.MAX_VALUE)) : settings;
         return new ClusterRow(revised, unreadable, growth, next, createdEpochMillis);
+    }
+
+    /// The sidecars of a row that has a growth, which only a cluster with sidecars can begin.
+    public ClusterSidecars sidecarsOfGrowth() {
+        return settings.sidecars().orElseThrow();
     }
 
     public boolean isGrowing() {

@@ -132,10 +132,7 @@ public record RowFormat<T>(
 
         /// A type that this version does not know counts as self-managed, whose sidecars it leaves alone.
         default ManagementMode managementMode() {
-            if (StoredType.isPool(textOrNull("settings"))) {
-                return ManagementMode.POOL;
-            }
-            var type = text("type");
+            var type = StoredType.nameOf(text("type"), textOrNull("settings"));
             for (var mode : ManagementMode.values()) {
                 if (mode.name().equals(type)) {
                     return mode;
@@ -189,18 +186,7 @@ public record RowFormat<T>(
     public static final RowFormat<DirectorRow> DIRECTOR = new RowFormat<>(
             "director",
             "name",
-            row -> columns(
-                    "name", row.name(),
-                    "type", StoredType.column(row.type()),
-                    "address", row.address(),
-                    "port", row.port(),
-                    "services", row.services(),
-                    "enabled", row.enabled(),
-                    "enabled_before", row.enabledBeforeClusterDisabled(),
-                    "delivered", row.configurationDelivered(),
-                    "revision", row.revision(),
-                    "created", row.createdEpochMillis(),
-                    "settings", StoredType.settings(row.type(), directorJson(row.settings()))),
+            RowFormat::directorColumns,
             columns -> new DirectorRow(
                     columns.director("name").withEnabled(columns.flag("enabled")),
                     columns.managementMode(),
@@ -365,6 +351,22 @@ public record RowFormat<T>(
                     columns.textOrNull("digest"),
                     columns.number("used"),
                     columns.textOrNull("public_key")));
+
+    private static Map<String, @Nullable Object> directorColumns(DirectorRow row) {
+        var type = StoredType.of(row.type(), directorJson(row.settings()));
+        return columns(
+                "name", row.name(),
+                "type", type.column(),
+                "address", row.address(),
+                "port", row.port(),
+                "services", row.services(),
+                "enabled", row.enabled(),
+                "enabled_before", row.enabledBeforeClusterDisabled(),
+                "delivered", row.configurationDelivered(),
+                "revision", row.revision(),
+                "created", row.createdEpochMillis(),
+                "settings", type.settings());
+    }
 
     /// A revocation needs nothing but the digest. A valid token keeps sources that are not understood, so that it can
     /// be revoked; it is not accepted.

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
@@ -77,14 +78,15 @@ final class CrossSectionChecks {
     }
 
     private static void reportNeedOfControl(Values root, List<ClusterSettings> clusters) {
-        clusters.stream()
-                .filter(cluster -> cluster.usesIssuedCertificates())
+        var sidecars = ClusterSettings.sidecarsOf(clusters);
+        sidecars.stream()
+                .filter(ClusterSidecars::usesIssuedCertificates)
                 .forEach(cluster -> root.mistake(
                         "control",
                         "missing (expected: control, which issues the certificates of managed cluster " + cluster.name()
                                 + ")"));
-        clusters.stream()
-                .filter(cluster -> !cluster.isPool() && cluster.policies().update() != null)
+        sidecars.stream()
+                .filter(cluster -> cluster.update() != null)
                 .forEach(cluster -> root.mistake(
                         "control",
                         "missing (expected: control and store, for the rolling updates of cluster " + cluster.name()

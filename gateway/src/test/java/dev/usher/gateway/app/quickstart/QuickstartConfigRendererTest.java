@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.control.change.RuleViolationCollector;
-import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
+import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DirectorRules;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
@@ -80,7 +80,7 @@ class QuickstartConfigRendererTest {
 
         var cluster = ConfigReader.parseJson(
                 renderer.clusterJson().encode(),
-                section -> ClusterRequestBody.create(
+                section -> ClusterRules.readNew(
                         section,
                         new ValidationContext(
                                 List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false)));

@@ -84,11 +84,12 @@ class ClusterEditorTest {
 
     @Test
     void theCoordinationPortDefaultsTo8081() {
-        assertThat(editors.createCluster("eu-west").settings().coordinationPort())
+        assertThat(editors.createCluster("eu-west").settings().coordination().port())
                 .isEqualTo(8081);
         assertThat(done(create(body("us-east", "self_managed", "\"port\": 7000, ", 4, 5, 6)))
                         .settings()
-                        .coordinationPort())
+                        .coordination()
+                        .port())
                 .isEqualTo(7000);
         assertThat(codes(create(body("other", "self_managed", "\"port\": 65535, ", 7, 8, 9))))
                 .containsExactly("invalid_value");

@@ -5,7 +5,9 @@ import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.ClusterTypeKeys;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.SidecarCoordination;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -48,12 +50,9 @@ public final class ClusterFixtures {
     public static ClusterSettings settings(ClusterName name, ManagementMode type, List<DirectorSettings> directors) {
         return new ClusterSettings(
                 name,
-                type,
-                ClusterSettings.DEFAULT_PORT,
                 true,
                 1,
-                true,
-                ClusterTls.OFF,
+                ClusterTypeKeys.of(type).coordination(SidecarCoordination.DEFAULT_PORT, ClusterTls.OFF, true),
                 directors,
                 ClusterAccessSettings.OPEN,
                 ClusterPolicies.DEFAULTS);

@@ -48,7 +48,8 @@ class ClusterTlsTest {
         var row = done(create(tls(keys, keys)));
 
         assertThat(TestClusterEditing.ENCRYPTOR.decrypt(
-                        "cluster/eu-west/private_key", row.settings().tls().storedKey()))
+                        "cluster/eu-west/private_key",
+                        row.settings().coordination().tls().storedKey()))
                 .isEqualTo(key(keys).getBytes(StandardCharsets.UTF_8));
         assertThat(row.toString() + editors.store.activityLog()).doesNotContain("PRIVATE KEY");
     }
@@ -107,6 +108,7 @@ class ClusterTlsTest {
                 .containsExactly("certificate_refused", "certificate_refused");
         assertThat(done(editors.clusters.create(AUTHOR, begin + "{\"enabled\": true}, " + members, false))
                         .settings()
+                        .coordination()
                         .tls()
                         .enabled())
                 .isTrue();
@@ -128,9 +130,10 @@ class ClusterTlsTest {
         var disabled = done(update("{\"enabled\": false}"));
         var enabled = done(update("{\"enabled\": true}"));
 
-        assertThat(disabled.settings().tls().storedKey())
-                .isEqualTo(before.settings().tls().storedKey());
-        assertThat(enabled.settings().tls()).isEqualTo(before.settings().tls());
+        assertThat(disabled.settings().coordination().tls().storedKey())
+                .isEqualTo(before.settings().coordination().tls().storedKey());
+        assertThat(enabled.settings().coordination().tls())
+                .isEqualTo(before.settings().coordination().tls());
         assertThat(editors.lastEntry().description()).isEqualTo("tls.enabled: false → true");
     }
 
@@ -150,7 +153,8 @@ class ClusterTlsTest {
     void aStoredClusterHasTheSameSettingsAsADeclaredOne() {
         var row = done(create(tls(keys, keys)));
 
-        assertThat(ClusterTlsValidator.credentials(row.settings(), TestClusterEditing.ENCRYPTOR))
+        assertThat(ClusterTlsValidator.credentials(
+                        row.settings().sidecars().orElseThrow(), TestClusterEditing.ENCRYPTOR))
                 .isEqualTo(keys);
         assertThat(row.settings().revision()).isEqualTo(1);
     }

@@ -354,7 +354,7 @@ class RandomClusterEditsIT {
                                         .map(DirectorSettings::name)
                                         .map(DirectorName::value)
                                         .toList(),
-                                row.settings().coordinationPort())));
+                                row.settings().coordination().port())));
         assertThat(clusters).as(description).isEqualTo(model.clusters);
         var devices = new TreeMap<String, ExpectedClusterState.Device>();
         records.devices()

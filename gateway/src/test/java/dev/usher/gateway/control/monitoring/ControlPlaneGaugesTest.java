@@ -3,7 +3,7 @@ package dev.usher.gateway.control.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
-import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
+import dev.usher.gateway.control.cluster.SidecarsWithCurrentState;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.config.GatewayConfiguration;
@@ -61,7 +61,7 @@ class ControlPlaneGaugesTest {
         long now = Duration.ofMillis(12_900).toNanos();
 
         ClusterStateGauges.write(
-                new ClusterWithCurrentState(settings, List.of(), roster, false, null, ClusterUpdateStatus.IDLE, now),
+                new SidecarsWithCurrentState(settings.sidecars().orElseThrow(), roster, ClusterUpdateStatus.IDLE, now),
                 out);
 
         var labels = " cluster " + settings.name();
@@ -196,7 +196,7 @@ class ControlPlaneGaugesTest {
                 .getFirst();
         var tls = new ClusterTls(true, both, both, null, EncryptedSecret.NONE, "");
         var cluster = new ClusterSettings(
-                WEST, read.type(), 1, true, null, false, tls, read.directors(), read.access(), read.policies());
+                WEST, true, null, read.coordination().withTls(tls), read.directors(), read.access(), read.policies());
 
         CertificateGauges.write(List.of(cluster), List.of(), null, out);
 

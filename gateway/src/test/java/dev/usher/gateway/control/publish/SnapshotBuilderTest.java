@@ -100,12 +100,9 @@ class SnapshotBuilderTest {
         var defaults = cluster.policies();
         return new ClusterSettings(
                 cluster.name(),
-                cluster.type(),
-                cluster.coordinationPort(),
                 cluster.enabled(),
                 cluster.revision(),
-                cluster.plaintextAccepted(),
-                cluster.tls(),
+                cluster.coordination(),
                 cluster.directors(),
                 cluster.access(),
                 new ClusterPolicies(defaults.balancing(), defaults.health(), defaults.retry(), services, null, null));

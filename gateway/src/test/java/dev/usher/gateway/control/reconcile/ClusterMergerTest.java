@@ -16,6 +16,7 @@ import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.SidecarCoordination;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -237,12 +238,9 @@ class ClusterMergerTest {
     private static ClusterSettings settings(ClusterName name, ClusterPolicies policies) {
         return new ClusterSettings(
                 name,
-                ManagementMode.SELF_MANAGED,
-                8081,
                 true,
                 1,
-                false,
-                ClusterTls.OFF,
+                new SidecarCoordination(false, 8081, ClusterTls.OFF, false),
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(number -> DirectorSettings.of(
                                 new DirectorName("d-" + number), "127.0.0.1", 9000 + 2 * number, Map.of()))

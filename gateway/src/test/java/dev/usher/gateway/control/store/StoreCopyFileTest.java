@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.config.cluster.SidecarCoordination;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -74,7 +75,13 @@ class StoreCopyFileTest {
 
         var read = Objects.requireNonNull(file.read());
         assertThat(read).isEqualTo(confirmed);
-        assertThat(read.copy().clusters().getFirst().settings().tls().storedKey())
+        assertThat(read.copy()
+                        .clusters()
+                        .getFirst()
+                        .settings()
+                        .coordination()
+                        .tls()
+                        .storedKey())
                 .isEqualTo(EncryptedSecret.of(new byte[] {1, 2, 3}));
     }
 
@@ -174,13 +181,19 @@ class StoreCopyFileTest {
                 List.of(new ClusterRow(
                         new ClusterSettings(
                                 WEST,
-                                ManagementMode.MANAGED,
-                                8081,
                                 false,
                                 3,
-                                true,
-                                new ClusterTls(
-                                        true, "chain", "ca", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
+                                new SidecarCoordination(
+                                        true,
+                                        8081,
+                                        new ClusterTls(
+                                                true,
+                                                "chain",
+                                                "ca",
+                                                null,
+                                                EncryptedSecret.of(new byte[] {1, 2, 3}),
+                                                "former"),
+                                        true),
                                 List.of(DirectorSettings.of(
                                         director, "10.0.0.1", 8081, Map.of(new ServiceName("http"), 80))),
                                 new ClusterAccessSettings(

@@ -231,12 +231,9 @@ class AccessTokenLifecycleTest {
     private static ClusterSettings renamed(ClusterSettings original, ClusterName name) {
         return new ClusterSettings(
                 name,
-                original.type(),
-                original.coordinationPort(),
                 original.enabled(),
                 original.revision(),
-                original.plaintextAccepted(),
-                original.tls(),
+                original.coordination(),
                 original.directors(),
                 original.access(),
                 original.policies());

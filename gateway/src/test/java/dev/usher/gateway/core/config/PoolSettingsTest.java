@@ -19,7 +19,7 @@ class PoolSettingsTest {
     void aListOfAddressesIsAPoolWithATcpCheck(int count) {
         var pool = read("", "directors: " + list(count, "host-%d:4318"));
 
-        assertThat(pool.isPool()).isTrue();
+        assertThat(pool.sidecars()).isEmpty();
         assertThat(pool.directors()).hasSize(count);
         assertThat(pool.directors().getFirst().name()).hasToString("main-host-1-4318");
         assertThat(pool.policies().health().check()).isEqualTo(HealthSettings.CheckKind.TCP);

@@ -7,6 +7,7 @@ import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.ParsedJsonBody;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
+import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
@@ -280,7 +281,7 @@ class TypedInputTest {
     private static ParsedJsonBody<ClusterRequestBody> request(String json) {
         return ConfigReader.parseJson(
                 json,
-                section -> ClusterRequestBody.create(
+                section -> ClusterRules.readNew(
                         section,
                         new ValidationContext(
                                 List.of(), List.of(), List.of(), DeclaredClustersAndListeners.NONE, _ -> false)));

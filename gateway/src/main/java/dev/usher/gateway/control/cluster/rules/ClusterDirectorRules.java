@@ -6,14 +6,15 @@ import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.core.config.ListenerLoops;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterTypeKeys;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ManagementMode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +27,26 @@ final class ClusterDirectorRules {
 
     private ClusterDirectorRules() {}
 
+    static void checkCount(ClusterRequestBody body, RuleViolationCollector violations) {
+        int count = Objects.requireNonNullElse(body.directorCount(), 0);
+        var problem = ClusterTypeKeys.of(body.settings().type())
+                .sizeProblem(count, body.settings().policies().discover() != null);
+        if (problem != null) {
+            violations.addAt("directors", Code.DIRECTOR_COUNT, count + " " + problem);
+        }
+    }
+
     /// Checks that each Director can join a new cluster, is listed once and has an address.
     static void checkSelectable(
             ValidationContext context,
             List<DirectorEntry> entries,
-            ManagementMode type,
+            MemberRules rules,
             RuleViolationCollector violations) {
         var seen = new HashMap<DirectorName, DirectorEntry>();
         for (var entry : entries) {
             if (checkOnce(entry, seen, violations)) {
                 violations.addAll(
-                        NewClusterDirectorCandidates.violations(context, entry.name(), type, entry.path() + ".name"));
+                        NewClusterDirectorCandidates.violations(context, entry.name(), rules, entry.path() + ".name"));
             }
         }
         for (var entry : entries) {
@@ -105,8 +115,7 @@ final class ClusterDirectorRules {
         }
 
         settings.directors().stream()
-                .filter(director -> !settings.isPool()
-                        && !director.address().isEmpty()
+                .filter(director -> !director.address().isEmpty()
                         && !settings.coordination().allows(director.address()))
                 .findFirst()
                 .ifPresent(director -> violations.addAt(
@@ -185,7 +194,9 @@ final class ClusterDirectorRules {
                         Code.ADDRESS_TAKEN,
                         director.coordinationPort() + " of " + director.address()
                                 + " (expected: a free coordination address; " + user + " uses it"
-                                + (settings.tls().enabled() ? ")" : "; without tls the next port is used too)"));
+                                + (settings.coordination().tls().enabled()
+                                        ? ")"
+                                        : "; without tls the next port is used too)"));
             }
         }
     }
@@ -196,7 +207,7 @@ final class ClusterDirectorRules {
     private static @Nullable AddressUser register(
             ClusterSettings cluster, DirectorSettings director, Map<String, AddressUser> users) {
         AddressUser user = null;
-        if (!cluster.isPool() && !director.address().isEmpty()) {
+        if (!director.address().isEmpty()) {
             for (var each : cluster.coordination().addressesTaken(director.address(), director.coordinationPort())) {
                 var before = users.putIfAbsent(each, new AddressUser(director.name(), cluster.name()));
                 user = user == null ? before : user;

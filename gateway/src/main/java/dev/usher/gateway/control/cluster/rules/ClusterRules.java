@@ -1,29 +1,50 @@
 package dev.usher.gateway.control.cluster.rules;
 
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DeviceRow;
-import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
-import dev.usher.gateway.core.config.cluster.DirectorSettings;
-import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.model.ClusterName;
-import java.util.ArrayList;
+import dev.usher.gateway.core.model.ManagementMode;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Validates creation, change and deletion of clusters, and computes the rows that result, also those of
-/// the Directors when a cluster is enabled, disabled or deleted.
+/// Validates creation, change and deletion of clusters, and computes the rows that result.
 public final class ClusterRules {
 
     static final int COUNT_MAX = 300;
 
+    /// Each Director has a base of its own.
+    private static final Section<ClusterSettings> OTHER_KEYS = ClusterSettings.API_KEYS.without("directors");
+
     private ClusterRules() {}
+
+    /// @param type null for a cluster with sidecars whose type is not chosen yet
+    public static MemberRules memberRules(@Nullable ManagementMode type) {
+        return type == ManagementMode.POOL ? new PoolMemberRules() : new QuorumMemberRules(type);
+    }
+
+    /// Reads a request that creates a cluster.
+    public static ClusterRequestBody readNew(ConfigSection section, ValidationContext context) {
+        // The type is not that of the base, as its default depends on the request.
+        var settings =
+                Objects.requireNonNull(OTHER_KEYS.getter("type", _ -> null).readPart(ClusterSettings.BLANK, section));
+        return memberRules(settings.type()).readNew(section, settings, context);
+    }
+
+    /// Reads a request that changes the cluster `before`.
+    public static ClusterRequestBody readChange(
+            ConfigSection section, ClusterSettings before, ValidationContext context) {
+        var given = Objects.requireNonNull(OTHER_KEYS.readPart(before, section));
+        return memberRules(before.type()).readChange(section, before, given, context);
+    }
 
     /// The new cluster, or null if there are errors.
     public static @Nullable ClusterRow create(
@@ -39,30 +60,16 @@ public final class ClusterRules {
             CommonRules.checkNewName(name.value(), "cluster", stored, declared, violations);
         }
         CommonRules.checkLimit(context.clusters(), COUNT_MAX, "clusters", violations);
-        checkDirectorCount(body, violations);
-        if (body.settings().isPool()) {
-            MemberChanges.checkPool(context, body, violations);
-        } else {
-            ClusterDirectorRules.checkSelectable(
-                    context, body.directors(), body.settings().type(), violations);
-        }
+        ClusterDirectorRules.checkCount(body, violations);
+        memberRules(body.settings().type()).checkNew(context, body, violations);
         var directors = body.directors().stream()
                 .map(ClusterRequestBody.DirectorEntry::settings)
                 .toList();
-        var settings = body.settings().withCoordination(body.settings().coordinationPort(), tls, directors);
+        var settings = body.settings().withTls(tls).withDirectors(directors);
         ClusterDirectorRules.check(context, settings, body, violations);
         warnOfRefusedDevices(context, settings, violations);
         addWarnings(settings, violations);
         return violations.hasNoErrors() ? new ClusterRow(settings, 1, now) : null;
-    }
-
-    private static void checkDirectorCount(ClusterRequestBody body, RuleViolationCollector violations) {
-        int count = Objects.requireNonNullElse(body.directorCount(), 0);
-        var problem = PoolKeys.sizeProblem(
-                body.settings().type(), count, body.settings().policies().discover() != null);
-        if (problem != null) {
-            violations.addAt("directors", Code.DIRECTOR_COUNT, count + " " + problem);
-        }
     }
 
     /// The cluster `before` with the changes of `body`, or null if there are errors.
@@ -73,29 +80,16 @@ public final class ClusterRules {
             ClusterTls tls,
             RuleViolationCollector violations) {
         var given = body.settings();
+        memberRules(before.settings().type()).checkEnabled(context, body, violations);
         CommonRules.checkSameName(before.name(), given.name(), "", violations);
         CommonRules.checkSameType(before.settings().type(), given.type(), violations);
         CommonRules.checkSameEnabled(before.settings().enabled(), given.enabled(), violations);
-        // With `discover` the listed Directors leave, and without it a list is needed again.
-        boolean discovers = given.policies().discover() != null
-                || before.settings().policies().discover() != null;
-        var directors = body.directorCount() == null && !(discovers && given.isPool())
-                ? given.directors()
-                : listedDirectors(context, body, violations);
-        var settings = given.withCoordination(given.coordinationPort(), tls, directors);
+        var directors = memberRules(given.type()).directorsAfter(context, before.settings(), body, violations);
+        var settings = given.withTls(tls).withDirectors(directors);
         ClusterDirectorRules.check(context, settings, body, violations);
         warnOfRefusedDevices(context, settings, violations);
         addWarnings(settings, violations);
         return violations.hasNoErrors() ? before.withSettings(settings) : null;
-    }
-
-    private static List<DirectorSettings> listedDirectors(
-            ValidationContext context, ClusterRequestBody body, RuleViolationCollector violations) {
-        if (!body.settings().isPool()) {
-            return ClusterDirectorRules.applyChanges(body.settings().directors(), body, violations);
-        }
-        checkDirectorCount(body, violations);
-        return MemberChanges.checkPool(context, body, violations);
     }
 
     public static ClusterRow withRestriction(
@@ -136,7 +130,8 @@ public final class ClusterRules {
                     Code.SOURCES_WITHOUT_EFFECT,
                     "access.restriction.sources: no effect while enabled is false: all addresses are allowed");
         }
-        if (settings.plaintextAccepted() && !settings.tls().enabled()) {
+        var coordination = settings.coordination();
+        if (coordination.plaintextAccepted() && !coordination.tls().enabled()) {
             violations.addWarning(
                     "plaintext",
                     Code.READABLE_ON_THE_WAY,
@@ -148,62 +143,6 @@ public final class ClusterRules {
     public static List<RuleViolation> checkDelete(ValidationContext context, ClusterRow row) {
         var devices = context.assignedDevices(row).stream().map(DeviceRow::name).toList();
         return CommonRules.checkNoDevices(row.name(), devices);
-    }
-
-    /// The Directors to disable with their cluster; each row keeps its state from before.
-    public static List<DirectorRow> disabledDirectors(ValidationContext context, ClusterRow row) {
-        return directorRows(context, row).stream()
-                .filter(director -> director.enabledBeforeClusterDisabled() == null)
-                .map(director -> DirectorRules.withEnabled(director, false, director.enabled()))
-                .toList();
-    }
-
-    /// The Directors of a cluster in their states from before it was disabled.
-    public static List<DirectorRow> restoredDirectors(ValidationContext context, ClusterRow row) {
-        return directorRows(context, row).stream()
-                .filter(director -> director.enabledBeforeClusterDisabled() != null)
-                .map(director -> DirectorRules.withEnabled(
-                        director, Boolean.TRUE.equals(director.enabledBeforeClusterDisabled()), null))
-                .toList();
-    }
-
-    /// The Directors that `body` enables: the only way to enable one that was disabled when it joined the
-    /// cluster. While the cluster is disabled, this takes effect when it is enabled.
-    public static List<DirectorRow> directorsToEnable(
-            ValidationContext context, ClusterRow row, ClusterRequestBody body, RuleViolationCollector violations) {
-        var directors = new ArrayList<DirectorRow>();
-        for (var entry : body.directors()) {
-            var director = context.director(entry.name());
-            if (entry.enabled() == null || director == null) {
-                continue;
-            }
-            boolean enabledItself = DirectorRules.isEnabledItself(director);
-            if (enabledItself && !entry.enabled()) {
-                violations.addAt(
-                        entry.path() + ".enabled",
-                        Code.ENABLED_ELSEWHERE,
-                        "false (expected: true; drain this Director, or disable the whole" + " cluster)");
-            } else if (!enabledItself && entry.enabled()) {
-                boolean enabled = row.settings().enabled();
-                directors.add(DirectorRules.withEnabled(director, enabled, enabled ? null : true));
-            }
-        }
-        return directors;
-    }
-
-    /// The Directors of a deleted cluster: standalone, in their states from before it was disabled.
-    public static List<DirectorRow> releasedDirectors(ValidationContext context, ClusterRow row) {
-        return directorRows(context, row).stream()
-                .map(DirectorRules::releasedFromCluster)
-                .toList();
-    }
-
-    private static List<DirectorRow> directorRows(ValidationContext context, ClusterRow row) {
-        return row.directors().stream()
-                .map(DirectorSettings::name)
-                .map(context::director)
-                .filter(Objects::nonNull)
-                .toList();
     }
 
     /// Why a cluster cannot be changed: the configuration file declares it. Empty for others.
@@ -222,9 +161,7 @@ public final class ClusterRules {
     public static List<Object> sidecarRelevantValues(ClusterRow row) {
         var settings = row.settings();
         return List.of(
-                settings.coordinationPort(),
-                settings.plaintextAccepted(),
-                settings.tls(),
+                settings.coordination(),
                 settings.directors().stream()
                         .map(each -> List.of(
                                 each.address(), each.coordinationPort(), each.weight(), each.zone(), each.services()))

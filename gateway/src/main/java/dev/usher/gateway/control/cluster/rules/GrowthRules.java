@@ -7,9 +7,8 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.control.store.ClusterRow;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
-import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +31,12 @@ public final class GrowthRules {
 
     /// The growth that `json` asks for, or null if there are errors.
     public static @Nullable ClusterGrowth start(
-            ValidationContext context, ClusterRow row, String json, long now, RuleViolationCollector violations) {
+            ValidationContext context,
+            ClusterRow row,
+            ClusterSidecars sidecars,
+            String json,
+            long now,
+            RuleViolationCollector violations) {
         var cluster = row.settings();
         checkCluster(row, violations);
         if (!violations.hasNoErrors()) {
@@ -40,14 +44,14 @@ public final class GrowthRules {
         }
         var request = violations.read(
                 json,
-                section -> new Request(TIMEOUT.read(section), ClusterRequestBody.grow(section, cluster, context)));
+                section -> new Request(TIMEOUT.read(section), QuorumMemberRules.readGrowth(section, cluster, context)));
         if (request == null) {
             return null;
         }
         var newcomers = request.body.directors().stream()
                 .map(ClusterRequestBody.DirectorEntry::settings)
                 .toList();
-        checkNewcomers(context, cluster, request.body, violations);
+        checkNewcomers(context, sidecars, request.body, violations);
         var all =
                 Stream.concat(cluster.directors().stream(), newcomers.stream()).toList();
         ClusterDirectorRules.check(context, cluster.withDirectors(all), request.body, violations);
@@ -59,7 +63,7 @@ public final class GrowthRules {
                         Code.DIRECTOR_NOT_CONNECTED,
                         name + " is not_connected (expected: every member connected)"));
         var timeout = Objects.requireNonNullElse(
-                request.timeout, cluster.type() == ManagementMode.MANAGED ? MANAGED_TIMEOUT : SELF_MANAGED_TIMEOUT);
+                request.timeout, sidecars.isManaged() ? MANAGED_TIMEOUT : SELF_MANAGED_TIMEOUT);
         return violations.hasNoErrors()
                 ? ClusterGrowth.started(cluster.directors().size(), newcomers, now, timeout)
                 : null;
@@ -67,24 +71,17 @@ public final class GrowthRules {
 
     private static void checkCluster(ClusterRow row, RuleViolationCollector violations) {
         violations.addAll(checkNotGrowing(row));
-        if (row.settings().isPool()) {
-            violations.add(
-                    "",
-                    Code.INVALID_VALUE,
-                    row.name()
-                            + " is a pool (expected: a managed or self_managed cluster; add Directors to a pool at any time with usher edit cluster "
-                            + row.name() + ")");
-        } else if (!row.settings().enabled()) {
+        if (!row.settings().enabled()) {
             violations.add("", Code.INVALID_VALUE, "cluster " + row.name() + " is disabled (expected: enabled)");
         }
     }
 
     private static void checkNewcomers(
             ValidationContext context,
-            ClusterSettings cluster,
+            ClusterSidecars sidecars,
             ClusterRequestBody body,
             RuleViolationCollector violations) {
-        int size = cluster.directors().size();
+        int size = sidecars.directors().size();
         int count = Objects.requireNonNullElse(body.directorCount(), 0);
         if (!DirectorQuorum.isValidGrowth(size, count)) {
             violations.addAt(
@@ -92,7 +89,7 @@ public final class GrowthRules {
                     Code.DIRECTOR_COUNT,
                     count + " for a cluster of " + size + " (expected: " + DirectorQuorum.EXPECTED_GROWTH + ")");
         }
-        ClusterDirectorRules.checkSelectable(context, body.directors(), cluster.type(), violations);
+        new QuorumMemberRules(sidecars.coordination().type()).checkNew(context, body, violations);
         for (var entry : body.directors()) {
             var director = context.director(entry.name());
             if (director != null && !director.enabled()) {

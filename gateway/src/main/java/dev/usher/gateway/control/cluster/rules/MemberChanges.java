@@ -1,19 +1,12 @@
 package dev.usher.gateway.control.cluster.rules;
 
-import dev.usher.gateway.control.change.RuleViolation.Code;
-import dev.usher.gateway.control.change.RuleViolationCollector;
-import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
-import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ManagementMode;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /// What a change of a stored cluster does to the rows of Directors. A standalone Director joins and leaves a pool with
@@ -28,63 +21,36 @@ public record MemberChanges(List<DirectorRow> created, List<DirectorRow> changed
         return new MemberChanges(List.of(), changed, List.of());
     }
 
-    /// Checks the Directors of a pool that `body` lists, and returns them.
-    static List<DirectorSettings> checkPool(
-            ValidationContext context, ClusterRequestBody body, RuleViolationCollector violations) {
-        var members = body.settings().directorNames();
-        var names = new HashSet<String>();
-        int total = context.directors().size();
-        for (var entry : body.directors()) {
-            if (!names.add(entry.name().value().toLowerCase(Locale.ROOT))) {
-                violations.add(
-                        entry.path(), Code.DIRECTOR_TWICE, entry.name() + " twice (expected: each Director once)");
-            } else if (context.director(entry.name()) == null
-                    && !entry.settings().address().isEmpty()) {
-                CommonRules.checkNameFree(
-                        entry.name().value(),
-                        "Director",
-                        DirectorRules.storedNames(context),
-                        DirectorRules.declaredNames(context),
-                        problem -> violations.addAt(entry.path() + ".name", Code.NAME_TAKEN, problem));
-                if (total++ == DirectorRules.COUNT_MAX) {
-                    violations.addAt(
-                            entry.path(),
-                            Code.LIMIT_REACHED,
-                            total + " Directors (expected: at most " + DirectorRules.COUNT_MAX + ")");
-                }
-            } else if (!members.contains(entry.name())) {
-                ClusterDirectorRules.checkSelectable(context, List.of(entry), ManagementMode.POOL, violations);
-            }
-        }
-        return body.directors().stream().map(DirectorEntry::settings).toList();
+    /// The Directors to disable with their cluster; each row keeps its state from before.
+    public static List<DirectorRow> disabledDirectors(ValidationContext context, ClusterRow row) {
+        return directorRows(context, row).stream()
+                .filter(director -> director.enabledBeforeClusterDisabled() == null)
+                .map(director -> DirectorRules.withEnabled(director, false, director.enabled()))
+                .toList();
     }
 
-    /// The rows for a valid request that leads to the pool `after`.
-    public static MemberChanges ofPool(
-            ValidationContext context, ClusterRequestBody body, ClusterSettings after, long now) {
-        var created = new ArrayList<DirectorRow>();
-        var changed = new ArrayList<DirectorRow>();
-        for (var entry : body.directors()) {
-            var row = context.director(entry.name());
-            boolean itself =
-                    Objects.requireNonNullElse(entry.enabled(), row == null || DirectorRules.isEnabledItself(row));
-            boolean enabled = itself && after.enabled();
-            var remembered = after.enabled() ? null : Boolean.valueOf(itself);
-            if (row == null) {
-                created.add(new DirectorRow(
-                        entry.settings().withEnabled(enabled), ManagementMode.POOL, remembered, false, 1, now));
-            } else if (row.enabled() != enabled || !Objects.equals(row.enabledBeforeClusterDisabled(), remembered)) {
-                changed.add(DirectorRules.withEnabled(row, enabled, remembered));
-            }
-        }
-        var left = body.settings().directors().stream()
-                .map(DirectorSettings::name)
-                .filter(name -> after.director(name) == null)
-                .map(context::director)
-                .filter(Objects::nonNull)
+    /// The Directors of a cluster in their states from before it was disabled.
+    public static List<DirectorRow> restoredDirectors(ValidationContext context, ClusterRow row) {
+        return directorRows(context, row).stream()
+                .filter(director -> director.enabledBeforeClusterDisabled() != null)
+                .map(director -> DirectorRules.withEnabled(
+                        director, Boolean.TRUE.equals(director.enabledBeforeClusterDisabled()), null))
+                .toList();
+    }
+
+    /// The Directors of a deleted cluster: standalone, in their states from before it was disabled.
+    public static List<DirectorRow> releasedDirectors(ValidationContext context, ClusterRow row) {
+        return directorRows(context, row).stream()
                 .map(DirectorRules::releasedFromCluster)
                 .toList();
-        return new MemberChanges(created, changed, left);
+    }
+
+    private static List<DirectorRow> directorRows(ValidationContext context, ClusterRow row) {
+        return row.directors().stream()
+                .map(DirectorSettings::name)
+                .map(context::director)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /// Writes the cluster and its Directors, in the order that the tables' references need.

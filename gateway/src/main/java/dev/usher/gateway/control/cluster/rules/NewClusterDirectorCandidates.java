@@ -7,7 +7,6 @@ import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ManagementMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +29,8 @@ public final class NewClusterDirectorCandidates {
 
     /// All Directors, by name.
     ///
-    /// @param type the new cluster's type; null if not chosen yet
-    public static List<Candidate> candidates(ValidationContext context, @Nullable ManagementMode type) {
+    /// @param rules those of the new cluster's type
+    public static List<Candidate> candidates(ValidationContext context, MemberRules rules) {
         var clusters = new HashMap<DirectorName, ClusterName>();
         Stream.concat(
                         context.declared().clusters().stream(),
@@ -50,7 +49,7 @@ public final class NewClusterDirectorCandidates {
                     devices.getOrDefault(row.name(), List.of()),
                     context.declared(),
                     context.connected());
-            candidates.add(new Candidate(row, violations(own, row.name(), clusters.get(row.name()), type, "")));
+            candidates.add(new Candidate(row, violations(own, row.name(), clusters.get(row.name()), rules, "")));
         }
         return candidates;
     }
@@ -59,15 +58,15 @@ public final class NewClusterDirectorCandidates {
     ///
     /// @param path key path of the Director's name in the request body
     static List<RuleViolation> violations(
-            ValidationContext context, DirectorName name, @Nullable ManagementMode type, String path) {
-        return violations(context, name, context.clusterOf(name), type, path);
+            ValidationContext context, DirectorName name, MemberRules rules, String path) {
+        return violations(context, name, context.clusterOf(name), rules, path);
     }
 
     private static List<RuleViolation> violations(
             ValidationContext context,
             DirectorName name,
             @Nullable ClusterName cluster,
-            @Nullable ManagementMode type,
+            MemberRules rules,
             String path) {
         var violations = new RuleViolationCollector();
         if (cluster != null) {
@@ -81,15 +80,7 @@ public final class NewClusterDirectorCandidates {
             }
             return violations.errors();
         }
-        if (type != null && type != ManagementMode.POOL && row.type() != type) {
-            violations.add(
-                    path,
-                    Code.DIRECTOR_TYPE,
-                    name + " is " + row.type().label() + " (expected: " + type.label() + ", as the cluster is)");
-        }
-        if (type != ManagementMode.POOL && !context.connected().test(name)) {
-            violations.add(path, Code.DIRECTOR_NOT_CONNECTED, name + " is not_connected (expected: connected)");
-        }
+        rules.checkCandidate(context, row, path, violations);
         if (cluster == null) {
             checkNotConfigured(context, row, path, violations);
         }

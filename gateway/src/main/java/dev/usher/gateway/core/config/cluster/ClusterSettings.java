@@ -13,38 +13,33 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.DirectorQuorum;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The specification of one cluster, whether the configuration file declares it or the store holds it.
 /// *Immutable.*
 ///
-/// @param coordinationPort coordination port of those of its Directors that name none
 /// @param revision of its sidecars' configuration; null when the file names none
-/// @param plaintextAccepted whether unencrypted coordination is allowed off loopback
 public record ClusterSettings(
         ClusterName name,
-        ManagementMode type,
-        int coordinationPort,
         boolean enabled,
         @Nullable Integer revision,
-        boolean plaintextAccepted,
-        ClusterTls tls,
+        Coordination coordination,
         List<DirectorSettings> directors,
         ClusterAccessSettings access,
-        ClusterPolicies policies) {
+        ClusterPolicies policies)
+        implements ClusterMembers {
 
     private enum Plaintext {
         ACCEPTED
     }
-
-    public static final int DEFAULT_PORT = 8081;
 
     public static final Key<ClusterName> NAME = Keys.value("name", NameSyntax.EXPECTED, ClusterName::new)
             .required()
@@ -56,16 +51,17 @@ public record ClusterSettings(
             .doc("Who configures its sidecars: managed (the gateway) or self_managed (you). A pool has none; it is"
                     + " the default if a Director is written as `host:port`.");
     private static final Key<Integer> PORT = ClusterKeys.coordinationPort()
-            .orElse(DEFAULT_PORT)
+            .orElse(SidecarCoordination.DEFAULT_PORT)
             .doc("Coordination port of Directors that name none; without tls the next port is used too.");
     private static final Key<Boolean> PLAINTEXT = Keys.choice("plaintext", Plaintext.class)
             .map(_ -> true, accepted -> accepted ? Plaintext.ACCEPTED : null)
             .orElse(false)
-            .in("plaintextAccepted")
             .removable()
             .doc("Allows sidecars and gateways to coordinate without `tls` on addresses other than loopback.");
     private static final Key<ClusterTls> TLS = Keys.section("tls", ClusterTls.fileKeys(TYPE))
             .doc("Mutual TLS between sidecars and gateways, as in the sidecars' files.");
+    private static final Key<ClusterTls> API_TLS =
+            Keys.section("tls", ClusterTls.API_KEYS).merged();
 
     private static final Section<DirectorSettings> DIRECTOR_IN_FILE = DirectorSettings.KEYS
             .with(DirectorSettings.PORT.orElse("the cluster's `port`", values -> values.get(PORT)))
@@ -73,7 +69,7 @@ public record ClusterSettings(
             .checkKeys(ClusterSettings::checkDirector);
 
     private static final Key<List<DirectorSettings>> DIRECTORS = Keys.list(
-                    "directors", new Shape.Nested(DIRECTOR_IN_FILE), ClusterSettings::readDirectors)
+                    "directors", new Shape.Nested(DIRECTOR_IN_FILE), (values, _) -> readDirectors(values))
             .withShortItems()
             .check((_, values) -> checkCount(values))
             .doc("The Directors of the cluster, " + DirectorQuorum.SIZE_IN_WORDS + ". A pool has 1 to "
@@ -95,7 +91,12 @@ public record ClusterSettings(
                     DIRECTORS,
                     Keys.section("access", ClusterAccessSettings.KEYS).doc("Who may use this cluster."),
                     POLICIES)
-            .check(ClusterSettings::checkPool);
+            .getter("type", ClusterSettings::type)
+            .getter("port", cluster -> cluster.coordination.asWritten().port())
+            .getter("plaintext", cluster -> cluster.coordination.plaintextAccepted())
+            .getter("tls", cluster -> cluster.coordination.tls())
+            .derive("coordination", values -> coordinationOf(values, tlsOf(values)))
+            .check((_, values) -> typeKeys(values).rejectOtherKeys(values.source(), tlsOf(values)));
 
     /// The keys of a file. Reading them needs a [ConfigUniquenessChecker] as context.
     public static final Section<ClusterSettings> KEYS = UNCHECKED
@@ -107,7 +108,7 @@ public record ClusterSettings(
     public static final Section<ClusterSettings> API_KEYS = UNCHECKED
             .without("revision")
             .with(
-                    Keys.section("tls", ClusterTls.API_KEYS).merged(),
+                    API_TLS,
                     Keys.list("directors", DirectorSettings.KEYS),
                     Keys.section("access", ClusterAccessSettings.API_KEYS).merged());
 
@@ -116,85 +117,53 @@ public record ClusterSettings(
             UNCHECKED.with(NAME.orElse(new ClusterName("unnamed"))).defaults().withRevision(1);
 
     public ClusterSettings {
-        directors = type == ManagementMode.POOL
-                ? directors.stream().map(each -> each.withPort(0)).toList()
-                : List.copyOf(directors);
+        directors = coordination.members(directors);
     }
 
-    private static boolean isPool(Values values) {
-        return values.get(TYPE) == ManagementMode.POOL;
+    /// The sidecars of those clusters that have some.
+    public static List<ClusterSidecars> sidecarsOf(Collection<ClusterSettings> clusters) {
+        return clusters.stream().flatMap(cluster -> cluster.sidecars().stream()).toList();
     }
 
-    /// Whether it has no sidecars, and therefore neither a quorum nor rollouts.
-    public boolean isPool() {
-        return type == ManagementMode.POOL;
+    /// Empty for a pool.
+    public Optional<ClusterSidecars> sidecars() {
+        return coordination.sidecarsOf(this, policies);
     }
 
-    private static List<DirectorSettings> readDirectors(Values values, String key) {
-        var source = values.source();
-        Function<ConfigSection, DirectorSettings> reader = entry -> DIRECTOR_IN_FILE.readBelow(values, entry);
-        if (!isPool(values)) {
-            return source.list(key, reader);
-        }
-        var pool = Objects.requireNonNullElse(values.find(NAME), BLANK.name);
-        var registry = ConfigUniquenessChecker.of(values);
-        var service = onlyService(values);
-        return source.list(key, reader, DirectorAddress.EXPECTED, (_, text) -> {
-            var director = PoolKeys.director(pool, DirectorAddress.parse(text), service);
-            registry.checkUniqueName(source, key, "Director name", director.name());
-            return director;
-        });
+    public ManagementMode type() {
+        return coordination.type();
     }
 
-    private static ServiceName onlyService(Values values) {
-        var routed = ConfigUniquenessChecker.of(values).serviceReferences().stream()
-                .filter(each -> each.cluster().equals(values.find(NAME)))
-                .map(ConfigUniquenessChecker.ServiceReference::service);
-        return PoolKeys.onlyService(values.source(), routed);
+    private static ClusterTypeKeys typeKeys(Values values) {
+        return ClusterTypeKeys.of(values.get(TYPE));
+    }
+
+    private static Coordination coordinationOf(Values values, ClusterTls tls) {
+        return typeKeys(values).coordination(values.get(PORT), tls, values.get(PLAINTEXT));
+    }
+
+    private static ClusterTls tlsOf(Values values) {
+        return Objects.requireNonNullElseGet(values.find(API_TLS), () -> values.get(TLS));
+    }
+
+    private static List<DirectorSettings> readDirectors(Values values) {
+        var name = Objects.requireNonNullElse(values.find(NAME), BLANK.name);
+        return typeKeys(values).readDirectors(values, name, entry -> DIRECTOR_IN_FILE.readBelow(values, entry));
     }
 
     private static ClusterPolicies policiesOf(Values values) {
-        return isPool(values)
-                ? PoolKeys.withHealthDefaults(
-                        PoolKeys.withTlsOfUrls(values.get(POLICIES), onlyService(values), values.source(), false),
-                        serviceNames(values.get(POLICIES), values.get(DIRECTORS)),
-                        values.source())
-                : values.get(POLICIES);
-    }
-
-    private void checkPool(Values values) {
-        if (isPool()) {
-            PoolKeys.rejectSidecarKeys(values.source(), tls);
-        } else if (values.has("discover")) {
-            values.mistake("discover", "given (expected: none without type: pool)");
-        }
+        var given = values.get(POLICIES);
+        return typeKeys(values)
+                .completePolicies(values, values.get(NAME), given, serviceNames(given, values.get(DIRECTORS)));
     }
 
     private static void checkDirector(Values values) {
         var registry = values.context(ConfigUniquenessChecker.class);
         registry.checkUniqueName(values.source(), "Director name", values.find(DirectorSettings.NAME));
-        if (isPool(values)) {
-            PoolKeys.rejectPort(values.source());
-            return;
-        }
-        var host = values.find(DirectorSettings.ADDRESS);
-        if (host == null) {
-            return;
-        }
-        var tls = values.find(TLS);
-        var coordination = new Coordination(tls == null || tls.enabled(), values.get(PLAINTEXT));
-        var scope = "coordination address, as a sidecar without tls takes its port and the one after it";
-        for (var address : coordination.addressesTaken(host, values.get(DirectorSettings.PORT))) {
-            if (!registry.checkUnique(values.source(), values.has("port") ? "port" : "address", scope, address)) {
-                break;
-            }
-        }
-        if (!coordination.allows(host)) {
-            values.mistake(
-                    "address",
-                    host + " (expected: a loopback address, as coordination has no TLS; or tls, or plaintext: accepted"
-                            + " in the cluster)");
-        }
+
+        // A `tls` with a mistake counts as enabled, so that it causes no further mistakes.
+        var tls = Objects.requireNonNullElse(values.find(TLS), ClusterTls.ISSUED);
+        typeKeys(values).checkDirector(values, coordinationOf(values, tls));
     }
 
     private void checkPolicies(Values values) {
@@ -229,18 +198,16 @@ public record ClusterSettings(
 
     private static void checkCount(Values values) {
         var count = values.source().count("directors");
-        var problem = PoolKeys.sizeProblem(values.get(TYPE), count, values.has("discover"));
+        var problem = typeKeys(values).sizeProblem(count, values.has("discover"));
         if (problem != null) {
             values.mistake("directors", count + " Directors " + problem);
         }
     }
 
     private static void checkRevision(int revision, Values values) {
-        if (values.get(TYPE) == ManagementMode.MANAGED) {
-            values.mistake(
-                    "revision", revision + " (expected: none with type: managed, whose revisions the gateway counts)");
-        } else if (isPool(values)) {
-            values.mistake("revision", revision + " (expected: none with type: pool, which has no sidecars)");
+        var problem = typeKeys(values).revisionProblem();
+        if (problem != null) {
+            values.mistake("revision", revision + " " + problem);
         }
     }
 
@@ -286,10 +253,6 @@ public record ClusterSettings(
                 .toList();
     }
 
-    public Coordination coordination() {
-        return new Coordination(tls.enabled(), plaintextAccepted);
-    }
-
     /// The services that have settings although no Director has them, each with what is wrong.
     public Map<ServiceName, String> unknownServices() {
         var existing = serviceNames().stream().map(ServiceName::value).toList();
@@ -303,14 +266,14 @@ public record ClusterSettings(
         return unknown;
     }
 
-    /// The smallest majority of its Directors.
-    public int majority() {
-        return DirectorQuorum.majorityOf(directors.size());
+    @Override
+    public int quorum() {
+        return coordination.quorum(directors.size());
     }
 
     /// How many Directors must go on serving when one is drained.
     public int servingMin() {
-        return isPool() ? 1 : majority();
+        return Math.max(1, quorum());
     }
 
     public Set<DirectorName> directorNames() {
@@ -325,38 +288,27 @@ public record ClusterSettings(
                 .orElse(null);
     }
 
-    /// Whether the gateways make the certificates of its sidecars.
-    public boolean usesIssuedCertificates() {
-        return tls.enabled() && type == ManagementMode.MANAGED;
-    }
-
     public ClusterSettings withEnabled(boolean value) {
-        return new ClusterSettings(
-                name, type, coordinationPort, value, revision, plaintextAccepted, tls, directors, access, policies);
+        return new ClusterSettings(name, value, revision, coordination, directors, access, policies);
     }
 
     public ClusterSettings withRevision(int value) {
-        return new ClusterSettings(
-                name, type, coordinationPort, enabled, value, plaintextAccepted, tls, directors, access, policies);
+        return new ClusterSettings(name, enabled, value, coordination, directors, access, policies);
     }
 
     public ClusterSettings withDirectors(List<DirectorSettings> value) {
-        return withCoordination(coordinationPort, tls, value);
+        return new ClusterSettings(name, enabled, revision, coordination, value, access, policies);
     }
 
-    /// The same cluster with other addresses and certificates of its sidecars.
-    public ClusterSettings withCoordination(int port, ClusterTls newTls, List<DirectorSettings> newDirectors) {
-        return new ClusterSettings(
-                name, type, port, enabled, revision, plaintextAccepted, newTls, newDirectors, access, policies);
+    public ClusterSettings withTls(ClusterTls value) {
+        return new ClusterSettings(name, enabled, revision, coordination.withTls(value), directors, access, policies);
     }
 
     public ClusterSettings withPolicies(ClusterPolicies value) {
-        return new ClusterSettings(
-                name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, access, value);
+        return new ClusterSettings(name, enabled, revision, coordination, directors, access, value);
     }
 
     public ClusterSettings withAccess(ClusterAccessSettings value) {
-        return new ClusterSettings(
-                name, type, coordinationPort, enabled, revision, plaintextAccepted, tls, directors, value, policies);
+        return new ClusterSettings(name, enabled, revision, coordination, directors, value, policies);
     }
 }

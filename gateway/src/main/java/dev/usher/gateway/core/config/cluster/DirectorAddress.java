@@ -22,7 +22,7 @@ public final class DirectorAddress {
                         DirectorAddress::requireOnlyAddress, problem -> String.valueOf(problem.getMessage()))
                 .apply(text);
         var url = URL.matcher(address);
-        return PoolKeys.parseAddress(
+        return parseHostAndPort(
                 url.matches()
                         ? url.group(2) + Objects.requireNonNullElse(url.group(3), url.group(1) == null ? ":80" : ":443")
                         : address);
@@ -46,5 +46,14 @@ public final class DirectorAddress {
 
     private static boolean hasScheme(String text, String scheme) {
         return TypedText.strip(text).toLowerCase(Locale.ROOT).startsWith(scheme);
+    }
+
+    /// Parses `host:port` of a server.
+    static HostAndPort parseHostAndPort(String text) {
+        var address = HostAndPort.parse(text);
+        if (address.port() == 0) {
+            throw new IllegalArgumentException("port: 0 (expected: 1..65535)");
+        }
+        return new HostAndPort(TypedText.parseHost(address.host()), address.port());
     }
 }

@@ -94,7 +94,7 @@ public record DiscoverSettings(
 
     private static HostAndPort parseResolver(String text) {
         var server = HostAndPort.matchesSyntax(text)
-                ? PoolKeys.parseAddress(text)
+                ? DirectorAddress.parseHostAndPort(text)
                 : new HostAndPort(TypedText.parseHost(text), DNS_PORT);
         if (HostSyntax.parseLiteral(server.host()) == null) {
             throw new IllegalArgumentException("not an IP address");

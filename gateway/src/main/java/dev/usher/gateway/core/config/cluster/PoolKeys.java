@@ -3,12 +3,12 @@ package dev.usher.gateway.core.config.cluster;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigSection;
-import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.membership.protocol.DirectorQuorum;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,11 +18,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// How the keys of a pool differ from those of a cluster with sidecars, for the file and the API alike.
-public final class PoolKeys {
+public final class PoolKeys implements ClusterTypeKeys {
     /// Sets of Directors are bit masks of this length.
     public static final int SIZE_MAX = Long.SIZE;
 
@@ -30,21 +31,74 @@ public final class PoolKeys {
     private static final String NO_SIDECARS = "given (expected: none with type: pool, which has no sidecars";
     private static final int NAME_LENGTH_MAX = 64;
 
-    private PoolKeys() {}
+    PoolKeys() {}
 
-    /// What is expected in place of `count` Directors; null if a cluster of that type can have them.
-    public static @Nullable String sizeProblem(ManagementMode type, int count, boolean discovers) {
-        if (discovers && type == ManagementMode.POOL) {
+    @Override
+    public Coordination coordination(int port, ClusterTls tls, boolean plaintextAccepted) {
+        return new NoCoordination();
+    }
+
+    @Override
+    public @Nullable String sizeProblem(int count, boolean discovers) {
+        if (discovers) {
             return count == 0 ? null : "(expected: none with discover, which finds them; or discover: null)";
         }
-        boolean fitsPool = count >= 1 && count <= SIZE_MAX;
-        if (type == ManagementMode.POOL) {
-            return fitsPool ? null : "(expected: 1.." + SIZE_MAX + ")";
+        return isValidSize(count) ? null : "(expected: 1.." + SIZE_MAX + ")";
+    }
+
+    @Override
+    public @Nullable String revisionProblem() {
+        return "(expected: none with type: pool, which has no sidecars)";
+    }
+
+    @Override
+    public void rejectOtherKeys(ConfigSection cluster, ClusterTls tls) {
+        rejectPort(cluster);
+        if (cluster.hasValue("plaintext")) {
+            cluster.addMistake("plaintext", NO_SIDECARS + ")");
         }
-        return DirectorQuorum.isValidSize(count)
-                ? null
-                : "(expected: " + DirectorQuorum.EXPECTED_SIZE + ")"
-                        + (fitsPool ? "; type: pool takes any number up to " + SIZE_MAX + ", without sidecars" : "");
+        if (!tls.equals(ClusterTls.OFF)) {
+            cluster.addMistake("tls", NO_SIDECARS + "; TLS to Directors is services.NAME.tls)");
+        }
+        if (cluster.hasValue("update")) {
+            cluster.addMistake("update", "given (expected: none; " + NO_ROLLOUTS + ")");
+        }
+    }
+
+    @Override
+    public List<DirectorSettings> readDirectors(
+            Values cluster, ClusterName name, Function<ConfigSection, DirectorSettings> reader) {
+        var source = cluster.source();
+        var registry = ConfigUniquenessChecker.of(cluster);
+        var service = onlyServiceInFile(cluster, name);
+        return source.list("directors", reader, DirectorAddress.EXPECTED, (_, text) -> {
+            var director = director(name, DirectorAddress.parse(text), service);
+            registry.checkUniqueName(source, "directors", "Director name", director.name());
+            return director;
+        });
+    }
+
+    @Override
+    public void checkDirector(Values director, Coordination coordination) {
+        rejectPort(director.source());
+    }
+
+    @Override
+    public ClusterPolicies completePolicies(
+            Values cluster, ClusterName name, ClusterPolicies given, List<ServiceName> services) {
+        var withTls = withTlsOfUrls(given, onlyServiceInFile(cluster, name), cluster.source(), false);
+        return withHealthDefaults(withTls, services, cluster.source());
+    }
+
+    private static ServiceName onlyServiceInFile(Values pool, ClusterName name) {
+        var routed = ConfigUniquenessChecker.of(pool).serviceReferences().stream()
+                .filter(each -> each.cluster().equals(name))
+                .map(ConfigUniquenessChecker.ServiceReference::service);
+        return onlyService(pool.source(), routed);
+    }
+
+    static boolean isValidSize(int count) {
+        return count >= 1 && count <= SIZE_MAX;
     }
 
     /// The type of a cluster that names none.
@@ -52,15 +106,6 @@ public final class PoolKeys {
         return cluster.hasScalarItem("directors") || cluster.hasValue("discover")
                 ? ManagementMode.POOL
                 : ManagementMode.SELF_MANAGED;
-    }
-
-    /// Parses `host:port` of a server.
-    public static HostAndPort parseAddress(String text) {
-        var address = HostAndPort.parse(text);
-        if (address.port() == 0) {
-            throw new IllegalArgumentException("port: 0 (expected: 1..65535)");
-        }
-        return new HostAndPort(TypedText.parseHost(address.host()), address.port());
     }
 
     /// The Director that `host:port` stands for. Its name depends on nothing else in the list, so it keeps its state
@@ -150,20 +195,6 @@ public final class PoolKeys {
                 "health",
                 health -> health.keys().stream().filter(health::hasValue).forEach(given::add));
         return given;
-    }
-
-    /// Adds a mistake for each key that only sidecars use.
-    static void rejectSidecarKeys(ConfigSection pool, ClusterTls tls) {
-        rejectPort(pool);
-        if (pool.hasValue("plaintext")) {
-            pool.addMistake("plaintext", NO_SIDECARS + ")");
-        }
-        if (!tls.equals(ClusterTls.OFF)) {
-            pool.addMistake("tls", NO_SIDECARS + "; TLS to Directors is services.NAME.tls)");
-        }
-        if (pool.hasValue("update")) {
-            pool.addMistake("update", "given (expected: none; " + NO_ROLLOUTS + ")");
-        }
     }
 
     /// Adds a mistake if a pool or its Director has a coordination port.

@@ -72,7 +72,10 @@ class NewClusterDirectorCandidatesTest {
     }
 
     private static List<String> reasons(ValidationContext context, @Nullable ManagementMode type) {
-        return NewClusterDirectorCandidates.candidates(context, type).getFirst().reasons().stream()
+        return NewClusterDirectorCandidates.candidates(context, ClusterRules.memberRules(type))
+                .getFirst()
+                .reasons()
+                .stream()
                 .map(RuleViolation::toString)
                 .toList();
     }

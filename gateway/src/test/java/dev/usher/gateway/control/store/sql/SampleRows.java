@@ -10,6 +10,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
+import dev.usher.gateway.core.config.cluster.SidecarCoordination;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -56,13 +57,19 @@ public final class SampleRows {
     public static ClusterRow cluster(String name, String... directors) {
         var settings = new ClusterSettings(
                 new ClusterName(name),
-                ManagementMode.MANAGED,
-                8081,
                 true,
                 1,
-                false,
-                new ClusterTls(
-                        true, "certificate", "authority", null, EncryptedSecret.of(new byte[] {1, 2, 3}), "former"),
+                new SidecarCoordination(
+                        true,
+                        8081,
+                        new ClusterTls(
+                                true,
+                                "certificate",
+                                "authority",
+                                null,
+                                EncryptedSecret.of(new byte[] {1, 2, 3}),
+                                "former"),
+                        false),
                 Arrays.stream(directors).map(SampleRows::clusterDirector).toList(),
                 new ClusterAccessSettings(
                         new ClusterAccessSettings.Restriction(

@@ -34,7 +34,7 @@ final class ClusterConfigurationJsonWriter {
         ClusterPolicies.KEYS.keys().forEach(key -> json.putNull(key.name()));
         SettingsWriter.IN_FORCE.write(ClusterPolicies.KEYS, settings.policies()).forEach(json::put);
         WITH_NULLS.write(KEYS, settings).forEach(json::put);
-        return json.put("tls", tls(settings.tls(), cluster.declared()))
+        return json.put("tls", tls(settings.coordination().tls(), cluster.declared()))
                 .put(
                         "created_at",
                         cluster.declared()

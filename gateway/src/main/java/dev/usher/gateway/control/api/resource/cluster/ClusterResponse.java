@@ -72,19 +72,17 @@ record ClusterResponse(
                         lastRead.connected(),
                         view.secondsSince(lastRead.readAtNanos()),
                         lastRead.lastPresentDirectors());
-        var quorum = settings.isPool()
-                ? new Quorum(0, 0, true, false, false, null)
-                : new Quorum(
-                        current.presentDirectors(),
-                        settings.majority(),
-                        current.hasQuorum(),
-                        !current.hadQuorum(),
-                        roster != null && roster.connected,
-                        roster == null ? null : roster.ageSeconds);
+        var quorum = new Quorum(
+                current.presentDirectors(),
+                settings.quorum(),
+                current.hasQuorum(),
+                !current.hasQuorum() && !current.hadQuorum(),
+                roster != null && roster.connected,
+                roster == null ? null : roster.ageSeconds);
         return new ClusterResponse(
                 settings.name(),
                 settings.type(),
-                settings.isPool() ? 0 : settings.coordinationPort(),
+                settings.coordination().port(),
                 settings.enabled(),
                 cluster.declared() ? "yaml" : "api",
                 cluster.row().revision(),

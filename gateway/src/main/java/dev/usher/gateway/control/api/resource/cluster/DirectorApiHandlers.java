@@ -25,6 +25,7 @@ import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory.Change;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
+import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates.Candidate;
 import dev.usher.gateway.control.store.DirectorRow;
@@ -140,7 +141,8 @@ public record DirectorApiHandlers(
     private static JsonResponse candidates(ApiRequest request, InventoryView view) {
         var filter = ApiListFilter.of(request);
         boolean selectableFirst = request.isChosen(ApiListFilter.SORT, "selectable", "name");
-        var candidates = NewClusterDirectorCandidates.candidates(view.context(), ApiListFilter.type(request)).stream()
+        var rules = ClusterRules.memberRules(ApiListFilter.type(request));
+        var candidates = NewClusterDirectorCandidates.candidates(view.context(), rules).stream()
                 .filter(candidate -> filter.matches(candidate.director().name().value()))
                 .toList();
         Function<Candidate, String> key = candidate -> (selectableFirst ? rank(candidate) : 0) + " "

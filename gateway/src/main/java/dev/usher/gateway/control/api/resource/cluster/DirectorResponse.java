@@ -5,7 +5,7 @@ import dev.usher.gateway.control.api.resource.InventoryReader.InventoryView;
 import dev.usher.gateway.control.cluster.ClusterWithCurrentState;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
-import dev.usher.gateway.control.cluster.rules.DirectorRules;
+import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
@@ -106,9 +106,9 @@ record DirectorResponse(
     private static Map<String, @Nullable Object> settingsOf(
             DirectorSettings director, ClusterSettings cluster, InventoryView view) {
         var settings = new LinkedHashMap<String, @Nullable Object>(ClusterConfigurationJsonWriter.director(director));
-        if (cluster.isPool() && !cluster.enabled()) {
-            var row = view.context().director(director.name());
-            settings.put("enabled_itself", row == null || DirectorRules.isEnabledItself(row));
+        var itself = ClusterRules.memberRules(cluster.type()).hiddenEnabled(view.context(), cluster, director.name());
+        if (itself != null) {
+            settings.put("enabled_itself", itself);
         }
         return settings;
     }

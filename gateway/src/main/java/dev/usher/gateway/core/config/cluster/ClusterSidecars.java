@@ -1,0 +1,44 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The sidecars of one cluster: all that its roster, growth and rollouts get of its settings. A pool has none.
+/// *Immutable.*
+///
+/// @param healthService the service that their health checks use
+/// @param update null for no rolling updates
+public record ClusterSidecars(
+        ClusterName name,
+        boolean enabled,
+        List<DirectorSettings> directors,
+        SidecarCoordination coordination,
+        ServiceName healthService,
+        @Nullable RollingUpdateSettings update)
+        implements ClusterMembers {
+
+    public ClusterSidecars {
+        directors = List.copyOf(directors);
+    }
+
+    @Override
+    public int quorum() {
+        return coordination.quorum(directors.size());
+    }
+
+    /// Whether the gateways configure them.
+    public boolean isManaged() {
+        return coordination.managed();
+    }
+
+    public ClusterTls tls() {
+        return coordination.tls();
+    }
+
+    /// Whether the gateways make their certificates.
+    public boolean usesIssuedCertificates() {
+        return isManaged() && tls().enabled();
+    }
+}
