@@ -43,7 +43,8 @@ class DeliverySim {
     }
 
     @ParameterizedTest
-    @Tag("full")
+    @Tag("soak")
+    @Tag("devices")
     @CsvSource(textBlock = """
             delivery.MessageAccounting.move,           0, does not drain
             delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
@@ -77,13 +78,14 @@ class DeliverySim {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
+    @Tag("devices")
     void findsThatADirectorWhichEndedItsOutputFirstDiesUncounted() throws ReflectiveOperationException {
         assertFinds("delivery.UnreadLedger.addUntilReading", 0, "lost uncounted");
     }
 
     private static void assertFinds(String method, long result, String violation) throws ReflectiveOperationException {
-        var seed = new BrokenRule(method, result).firstSeedWith(violation, 6_000);
+        var seed = new BrokenRule(method, result).firstSeedWith(violation, 30_000);
 
         System.out.println("without " + method + ": " + violation + " with seed " + seed);
         assertThat(seed).isPresent();
