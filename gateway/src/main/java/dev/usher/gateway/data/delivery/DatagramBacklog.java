@@ -66,10 +66,13 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
                 && (isWritable() ? queue.usedBytes() >= FLUSH_BYTES : !listedAsUnflushed || !hasRoom(length))) {
             flush();
         }
-        // An empty queue takes one datagram for the spool, as the queues that fill the room go there after this round.
-        if (!hasRoom(length) && (hasWaiting() || !overflow.hasRoom(this)) && (isBehind() || !connect())) {
-            overflow.onRefused(this);
-            return null;
+        if (!hasRoom(length) && (isBehind() || !connect())) {
+            overflow.evict(this);
+            // An emptied queue takes one more, as the queues that fill the room are spooled after this round.
+            if (hasWaiting() || !overflow.hasRoom(this)) {
+                overflow.onRefused(this);
+                return null;
+            }
         }
         if (queue.isEmpty()) {
             waitingSinceNanos = shared.loop.nowNanos();
