@@ -85,7 +85,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         if (isPaced()) {
             shared.turns.onAppended();
         }
-        return queue.append(length, source);
+        return queue.append(length, overflow.isDurable() ? source : DatagramSource.UNKNOWN);
     }
 
     private boolean hasRoom(int length) {

@@ -43,7 +43,8 @@ public final class DatagramBacklogs {
         this.turns = new PacedTurns(loop.timers, loop.ticker, loop::handle);
     }
 
-    /// Further backlogs for the same Directors, so that a failure which either notices holds for both.
+    /// Further backlogs for the same Directors, so that a failure which either notices holds for both. They
+    /// need selectors of their own, by which the ledger keeps their datagrams apart.
     DatagramBacklogs beside(DatagramPolicy other) {
         return new DatagramBacklogs(other, queueBytes, messages, loop, unread);
     }

@@ -7,6 +7,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Datagrams in the order of their arrival, one after the other in a single array on the heap. Its owner limits it.
@@ -103,10 +104,11 @@ public final class DatagramQueue {
     }
 
     /// How many of the first `countMax` datagrams make one batch: they have one source, and about 64 KiB at most.
-    @SuppressWarnings("ReferenceEquality") // Equal sources in two batches do no harm.
     int firstBatch(int countMax) {
         int count = 0;
-        for (int size = 0; count < countMax && size < BATCH_BYTES && sources[head + count] == sources[head]; count++) {
+        for (int size = 0;
+                count < countMax && size < BATCH_BYTES && Objects.equals(sources[head + count], sources[head]);
+                count++) {
             size += Short.BYTES + length(count);
         }
         return count;

@@ -91,8 +91,8 @@ public final class DatagramReplay extends Replay {
         if (reader.isStopped()) {
             backlogs.unread.recallUnlessHealthy();
             unread.keepOnlySince(nowNanos - STOP_NANOS);
-        } else if (queue.isNearlyFull() || sentRounds() >= ROUNDS_MAX) {
-            // Most have been read, and new datagrams need their room.
+        } else if (queue.isNearlyFull() || sentRounds() >= ROUNDS_MAX || unread.failures() > 0) {
+            // New datagrams need room, and a Director that keeps crashing must not stop all progress.
             unread.keepOnlySince(nowNanos - Receipt.DOUBT_MIN.toNanos());
         }
         if (backlogs.waitingBytes() > 0 && nowNanos - lastSentNanos > STALL_NANOS && !blocked) {

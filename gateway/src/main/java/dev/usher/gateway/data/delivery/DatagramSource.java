@@ -6,4 +6,7 @@ import dev.usher.gateway.data.spool.SpoolOrigin;
 ///
 /// @param prefixBytes the length of the PROXY header before each, which the spool does not store
 /// @param sentBefore whether a Director may have got them already
-public record DatagramSource(SpoolOrigin origin, int prefixBytes, boolean sentBefore) {}
+public record DatagramSource(SpoolOrigin origin, int prefixBytes, boolean sentBefore) {
+    /// For datagrams that never enter a spool, so that forged sources keep no objects alive.
+    static final DatagramSource UNKNOWN = new DatagramSource(SpoolOrigin.NONE, 0, false);
+}

@@ -17,6 +17,7 @@ final class ReplayedDatagrams {
     private final Set<OfDirector> keeping = new LinkedHashSet<>();
     private final DeliveryLoop loop;
     private final Runnable rewind;
+    private int failures;
 
     /// Datagrams that were sent in one step, from `nanos` on.
     private static final class Run {
@@ -33,6 +34,11 @@ final class ReplayedDatagrams {
     ReplayedDatagrams(DeliveryLoop loop, Runnable rewind) {
         this.loop = loop;
         this.rewind = rewind;
+    }
+
+    /// How often a Director has made the replay begin again.
+    int failures() {
+        return failures;
     }
 
     UnreadCopies newCopies() {
@@ -91,6 +97,7 @@ final class ReplayedDatagrams {
         @Override
         public long sendAgain() {
             if (!kept.isEmpty()) {
+                failures++;
                 onRewound();
                 rewind.run();
             }

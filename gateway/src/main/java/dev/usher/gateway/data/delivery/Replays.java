@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/// Runs a [Replay] for each queue of a spool that has messages, unless another event loop does. When the listener or
-/// the
-/// gateway ends, it finishes what was read, and leaves the rest to their successor. *Confined to one event loop.*
+/// Runs a [Replay] for each queue of a spool that has messages, unless another event loop does. When the listener
+/// or the gateway ends, it finishes what was read, and leaves the rest to their successor. *Confined to one event
+/// loop.*
 public final class Replays {
     private final Spool spool;
     private final Environment environment;

@@ -10,6 +10,7 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.WeightedTurns;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// Director, and a hash of its address keeps a source in one of them.
 ///
 /// A backlog whose Director leaves moves to another as a whole. The sources are dealt out anew only at a calm moment,
-/// to new backlogs that send nothing until the old ones have ended, so each source's order holds. *Confined to one
-/// event loop.*
+/// to new backlogs that wait for the old ones to end, so each source's order holds. *Confined to one event loop.*
 public final class SharedConnections {
     private static final long REDEAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// How long new backlogs wait for the close of an old connection. A Director that hangs must not stop the others.
+    private static final long HANDOVER_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// What may wait even when the gateway's memory is exhausted.
+    private static final int RESERVED_BYTES = 128 << 10;
+
+    private static final int SOURCE_BUCKETS = 4096;
 
     /// The parts of `limits.queue_size` from which the pressure is full, and critical.
     private static final int FULL_SHARE = 8;
@@ -40,7 +48,16 @@ public final class SharedConnections {
     /// Those of the deal before, until their messages are confirmed or spooled.
     private final List<Lane> replaced = new ArrayList<>();
 
+    /// For each hash of a source, its backlog in this deal; null until that is needed.
+    private final @Nullable Lane[] byBucket = new Lane[SOURCE_BUCKETS];
+
     private long dealtNanos;
+
+    /// The event in which a full backlog last made all try to send or to spool.
+    private long relievedNanos;
+
+    /// The messages of all backlogs that were never written.
+    private long newBytes;
 
     /// Appends one framed datagram.
     public interface Writer {
@@ -60,11 +77,14 @@ public final class SharedConnections {
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, Writer writer) {
         var lane = settings.spread() ? active.get(turns.next()) : laneOf(origin.source());
-        if (lane.exceeds(shared.queueBytes)) {
+        if (lane.exceeds(1)
+                && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
+                        || relievedNanos != shared.loop.nowNanos())) {
+            relievedNanos = shared.loop.nowNanos();
             shared.countReceived();
             advance();
         }
-        if (lane.exceeds(shared.queueBytes)) {
+        if (lane.exceeds(1)) {
             lane.backlog.overflow.onRefused(lane.backlog);
             return false;
         }
@@ -83,13 +103,21 @@ public final class SharedConnections {
         }
     }
 
-    /// By weighted rendezvous hashing, so that few sources move when a Director comes or goes.
     private Lane laneOf(IpAddress source) {
+        int bucket = Math.floorMod(HashKeys.mix(HashKeys.of(source)), SOURCE_BUCKETS);
+        var lane = byBucket[bucket];
+        if (lane == null) {
+            lane = choose(HashKeys.mix(bucket));
+            byBucket[bucket] = lane;
+        }
+        return lane;
+    }
+
+    /// By weighted rendezvous hashing, so that few sources move when a Director comes or goes.
+    private Lane choose(long hash) {
         var chosen = active.getFirst();
         double highest = Double.NEGATIVE_INFINITY;
-        long hash = HashKeys.of(source);
-        for (int i = 0; active.size() > 1 && i < active.size(); i++) {
-            var lane = active.get(i);
+        for (var lane : active) {
             double score = Math.log((HashKeys.mix(hash ^ lane.seed) >>> 11) * 0x1p-53) / lane.share;
             if (score > highest) {
                 highest = score;
@@ -111,7 +139,9 @@ public final class SharedConnections {
                 && active.stream().allMatch(lane -> lane.backlog.isCalm())) {
             deal();
         }
+        lanes().forEach(lane -> lane.backlog.closeIfLeftOpen(nowNanos));
         replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        replaced.forEach(Lane::onQueueChanged);
         replaced.removeIf(lane -> lane.backlog.isFinished());
         active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
     }
@@ -128,6 +158,7 @@ public final class SharedConnections {
         active.forEach(lane -> lane.backlog.finish());
         replaced.addAll(active);
         active.clear();
+        Arrays.fill(byBucket, null);
         directors.selectable().forEach(endpoint -> active.add(new Lane(endpoint)));
         if (active.isEmpty()) {
             active.add(new Lane(null));
@@ -136,7 +167,24 @@ public final class SharedConnections {
     }
 
     private boolean mayUseActive() {
-        return replaced.isEmpty() || replaced.stream().allMatch(lane -> lane.backlog.letsOthersPass());
+        if (replaced.isEmpty()) {
+            return true;
+        }
+        boolean awaitsCloses =
+                callbacks.nowNanos() - dealtNanos < HANDOVER_NANOS && newBytes < queueBytes() / CRITICAL_SHARE;
+        return replaced.stream()
+                .allMatch(lane -> lane.backlog.letsOthersPass() || !awaitsCloses && !lane.backlog.hasWaiting());
+    }
+
+    private int queueBytes() {
+        return callbacks.isMemoryExhausted() ? Math.min(RESERVED_BYTES, shared.queueBytes) : shared.queueBytes;
+    }
+
+    /// Has Directors confirm what they have got, and stays usable.
+    public void requestConfirmations() {
+        if (replaced.isEmpty() && inFlight() > 0) {
+            deal();
+        }
     }
 
     private void advance() {
@@ -179,6 +227,7 @@ public final class SharedConnections {
         private final int share;
         private int roundBytes;
         private int lastRoundBytes;
+        private long countedBytes;
 
         Lane(@Nullable EndpointHealth home) {
             this.home = home;
@@ -210,19 +259,26 @@ public final class SharedConnections {
             }
         }
 
-        /// Whether all backlogs together have `bytes` of new messages, and this one its part of them. So a Director
-        /// that is stuck costs the sources of the others nothing.
-        boolean exceeds(long bytes) {
-            return backlog.queue.newBytes() * active.size() >= bytes
-                    && lanes().mapToLong(lane -> lane.backlog.queue.newBytes()).sum() >= bytes;
+        /// Whether all backlogs together fill this part of the queue, and this one its share of that. So a Director
+        /// that is stuck takes no room from the sources of the others.
+        boolean exceeds(int part) {
+            onQueueChanged();
+            int bytes = queueBytes() / part;
+            return newBytes >= bytes && countedBytes * active.size() >= bytes;
+        }
+
+        @Override
+        public void onQueueChanged() {
+            newBytes += backlog.queue.newBytes() - countedBytes;
+            countedBytes = backlog.queue.newBytes();
         }
 
         @Override
         public Pressure pressure() {
-            if (exceeds(shared.queueBytes / CRITICAL_SHARE)) {
+            if (exceeds(CRITICAL_SHARE)) {
                 return Pressure.CRITICAL;
             }
-            return exceeds(shared.queueBytes / FULL_SHARE) ? Pressure.FULL : Pressure.NONE;
+            return exceeds(FULL_SHARE) ? Pressure.FULL : Pressure.NONE;
         }
 
         @Override

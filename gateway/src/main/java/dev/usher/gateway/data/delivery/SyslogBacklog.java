@@ -258,9 +258,8 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         }
     }
 
-    /// Notes when the overflow wants the waiting messages, and returns whether it can wait no longer for the Director
-    /// to
-    /// confirm the earlier ones.
+    /// Notes when the overflow wants the waiting messages, and returns whether it can wait no longer for the
+    /// Director to confirm the earlier ones.
     private boolean isTooSlow(long nowNanos) {
         if (overflowNanos == null
                 && overflow.takesOver(this)
@@ -479,6 +478,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
 
     @Override
     public long giveUp() {
+        lastDeliveryNanos = callbacks.nowNanos();
         long lost = queue.discard();
         callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
         return lost;

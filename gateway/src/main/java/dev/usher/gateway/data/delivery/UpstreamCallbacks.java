@@ -47,6 +47,9 @@ public interface UpstreamCallbacks {
     /// Whether so much is held in buffers that each connection should hold little.
     boolean isMemoryShort();
 
+    /// Whether so much is held that a little more would have the connections and requests of others rejected.
+    boolean isMemoryExhausted();
+
     /// Logs an error of the gateway itself.
     ///
     /// @return the cause with which the connection ends

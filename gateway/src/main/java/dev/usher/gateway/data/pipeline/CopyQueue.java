@@ -151,12 +151,26 @@ abstract class CopyQueue implements RelayGroup {
 
     @Override
     public void reauthorise() {
+        boolean wasEnding = isEnding();
         removed = !isConfigured();
+        allowLastCopies(wasEnding);
     }
 
     @Override
     public final void finish() {
+        boolean wasEnding = isEnding();
         finishing = true;
+        allowLastCopies(wasEnding);
+    }
+
+    /// Whether it is going to be discarded once nothing has been offered for a second.
+    final boolean isEnding() {
+        return finishing || removed;
+    }
+
+    /// A queue that has long been quiet still needs that second to have its messages confirmed.
+    private void allowLastCopies(boolean wasEnding) {
+        offered |= !wasEnding && isEnding() && !isEmpty();
     }
 
     @Override

@@ -32,6 +32,11 @@ class CopyUpstream extends TcpUpstream {
     }
 
     @Override
+    public boolean isMemoryExhausted() {
+        return !queue.hasRoom(0);
+    }
+
+    @Override
     public boolean isMemoryShort() {
         return queue.isHalfFull();
     }

@@ -345,11 +345,6 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     }
 
     @Override
-    public boolean isMemoryExhausted() {
-        return memory.nearlyScarce();
-    }
-
-    @Override
     public void onDelivered() {
         if (delivered) {
             return;

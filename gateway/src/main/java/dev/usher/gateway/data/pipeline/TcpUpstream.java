@@ -6,7 +6,6 @@ import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.HoldCheck;
 import dev.usher.gateway.data.delivery.StreamSocket;
@@ -33,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// one event loop.*
 class TcpUpstream implements UpstreamCallbacks {
     private static final System.Logger LOG = System.getLogger(TcpUpstream.class.getName());
-
-    /// The origin of a connection that the sources of a UDP listener share.
-    static final SpoolOrigin SEVERAL_DEVICES = new SpoolOrigin(IpAddress.v4(0), 0, IpAddress.v4(0), 0, "", "");
 
     final ListenerContext listener;
 
@@ -192,6 +188,11 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
+    public boolean isMemoryExhausted() {
+        return memory.nearlyScarce();
+    }
+
+    @Override
     public boolean isMemoryShort() {
         return !memory.plentiful();
     }
@@ -202,7 +203,7 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     private String sender() {
-        return origin.equals(SEVERAL_DEVICES) ? "its Devices" : origin.source().toString();
+        return origin.equals(SpoolOrigin.NONE) ? "its Devices" : origin.source().toString();
     }
 
     SourceAddressMode sourceAddress() {

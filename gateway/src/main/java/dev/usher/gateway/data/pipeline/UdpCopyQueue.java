@@ -16,6 +16,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -57,6 +58,9 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
 
     @Override
     void check(long nowNanos) {
+        if (isEnding()) {
+            relay.requestConfirmations();
+        }
         relay.check();
     }
 
@@ -158,6 +162,6 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
 
     @Override
     public UpstreamCallbacks upstream(DirectorSelector directors) {
-        return new CopyUpstream(this, listener.settings(), selector, TcpUpstream.SEVERAL_DEVICES);
+        return new CopyUpstream(this, listener.settings(), selector, SpoolOrigin.NONE);
     }
 }

@@ -33,6 +33,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -276,7 +277,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public UpstreamCallbacks upstream(DirectorSelector directors) {
         return new TcpUpstream(
-                listener, listener.settings(), state, (ServiceDirectorSelector) directors, TcpUpstream.SEVERAL_DEVICES);
+                listener, listener.settings(), state, (ServiceDirectorSelector) directors, SpoolOrigin.NONE);
     }
 
     private void onInternalError(Throwable error) {
@@ -285,6 +286,10 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
+        // A connection can fail and be opened again for ever. Datagrams for UDP expire by themselves.
+        if (listener.isPastDeadline(nowNanos) && listener.settings().protocol().syslog() != null) {
+            relay.cutAll(RejectionCause.LISTENER_CHANGED);
+        }
         relay.check();
     }
 

@@ -12,4 +12,7 @@ public record SpoolOrigin(
         IpAddress destination,
         int destinationPort,
         String serverName,
-        String proxyTlvs) {}
+        String proxyTlvs) {
+    /// Stands for what several Devices share. It is never stored.
+    public static final SpoolOrigin NONE = new SpoolOrigin(IpAddress.v4(0), 0, IpAddress.v4(0), 0, "", "");
+}

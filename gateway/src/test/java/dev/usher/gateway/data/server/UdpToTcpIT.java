@@ -15,6 +15,7 @@ import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -257,6 +258,23 @@ class UdpToTcpIT {
 
             assertThat(b.await(10)).isEqualTo(a.await(10)).isEqualTo(numbered("m", 10));
             awaitConfirmed(gateway, 10);
+        }
+    }
+
+    @Test
+    void aStopHasTheCopiesConfirmed() {
+        var time = new ScaledTicker(0);
+        try (var gateway = options(a.port(), TO_TCP + WITH_OTHER.formatted("copy_to"))
+                .ticker(time)
+                .start()) {
+            addOtherCluster(gateway);
+            send(gateway, numbered("m", 10));
+            b.await(10);
+
+            gateway.stopListening();
+            gateway.awaitIdle();
+
+            assertThat(gateway.metrics()).containsPattern("usher_cop.*possibly_lost.*} 0");
         }
     }
 

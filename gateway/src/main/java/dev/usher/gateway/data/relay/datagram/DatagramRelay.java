@@ -281,6 +281,11 @@ public final class DatagramRelay {
         check();
     }
 
+    /// Has Directors confirm what they have got by TCP.
+    public void requestConfirmations() {
+        shared.values().forEach(SharedSinks::requestConfirmations);
+    }
+
     /// Ends everything at once.
     ///
     /// @return how many sessions had not finished

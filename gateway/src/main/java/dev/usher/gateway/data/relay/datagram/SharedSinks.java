@@ -13,6 +13,9 @@ interface SharedSinks {
     /// Follows changes of the Directors, and sends what waits.
     void check();
 
+    /// Has Directors confirm what they have got, if they can.
+    default void requestConfirmations() {}
+
     /// Leaves `director` at once, and returns how many sockets led there.
     int cut(DirectorRuntimeState director, RejectionCause cause);
 

@@ -47,6 +47,11 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
     }
 
     @Override
+    public void requestConfirmations() {
+        connections.requestConfirmations();
+    }
+
+    @Override
     public void check() {
         connections.runPeriodicTasks();
     }

@@ -60,9 +60,6 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
     /// Called for each write to the Device.
     void onSent(long bytes);
 
-    /// Whether so much is held that a little more would have the connections and requests of others rejected.
-    boolean isMemoryExhausted();
-
     /// Gives up the connection's place in the listener's limits and in the order of its source, as it has ended and
     /// nothing waits for a Director. Further calls have no effect.
     void onDelivered();

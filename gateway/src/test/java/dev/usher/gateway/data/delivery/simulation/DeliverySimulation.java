@@ -64,7 +64,7 @@ public final class DeliverySimulation {
     /// @param trace gets a line for each event; null for none
     /// @throws AssertionError if a promise is broken
     public static List<String> run(long seed, @Nullable Consumer<String> trace) {
-        var simulation = new DeliverySimulation(new SimulatedWorld(seed, trace));
+        var simulation = new DeliverySimulation(new SimulatedWorld(seed, SimulatedSetup::random, trace));
         simulation.plan();
         simulation.drain();
         return simulation.audit.needed.stream().map(each -> each.row).toList();

@@ -25,6 +25,7 @@ final class SimulatedProcess {
     final MessageCounters counters = new MessageCounters();
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
     long bufferedBytes;
+    long bufferedBytesMax = Long.MAX_VALUE;
 
     private final SimulatedDisk.@Nullable Mount mount;
     private final Runnable onEnded;

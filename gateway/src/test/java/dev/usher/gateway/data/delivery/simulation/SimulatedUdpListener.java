@@ -170,6 +170,10 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         var message = world.audit.parse(datagram, 0, datagram.limit());
         world.note("sends to", health.director);
         world.audit.onSent(message);
+        if (world.setup.tcpCheck() && message.sends > 1) {
+            // A replay that has begun again keeps only its last datagrams.
+            world.audit.allowCountedLosses();
+        }
         message.settled = !world.setup.hasSpool();
         health.doubt(message, true, receiving);
         health.director.onDatagram(message);

@@ -106,6 +106,11 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     }
 
     @Override
+    public boolean isMemoryExhausted() {
+        return process.bufferedBytes > process.bufferedBytesMax;
+    }
+
+    @Override
     public boolean isMemoryShort() {
         return false;
     }

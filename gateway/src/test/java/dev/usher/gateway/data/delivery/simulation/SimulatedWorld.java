@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,10 @@ final class SimulatedWorld {
         FIRST_DEVICE_TO_STANDBY
     }
 
-    SimulatedWorld(long seed, @Nullable Consumer<String> trace) {
+    SimulatedWorld(long seed, Function<RandomGenerator, SimulatedSetup> setups, @Nullable Consumer<String> trace) {
         this.trace = trace;
         this.random = new SplittableRandom(seed);
-        this.setup = SimulatedSetup.random(random);
+        this.setup = setups.apply(random);
         this.transport = setup.transport();
         this.audit = new MessageAudit(setup, this::note);
         this.disk = new SimulatedDisk(random, time);

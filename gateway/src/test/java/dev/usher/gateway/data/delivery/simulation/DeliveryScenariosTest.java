@@ -1,0 +1,108 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/// Faults that last longer than a schedule of [DeliverySimulation], or that few schedules reach.
+class DeliveryScenariosTest {
+    private static final int AMPLE = SimulatedSetup.AMPLE_BYTES;
+
+    @Test
+    void aReplayEndsAlthoughOneDirectorKeepsCrashing() {
+        var gateway = start(SimulatedSetup.Transport.UDP, AMPLE, 2);
+        var directors = gateway.world.directors;
+        directors.forEach(each -> each.become(SimulatedCollector.Condition.DEAD));
+        gateway.receive(0, 500);
+        pass(gateway, 3_000);
+        directors.get(1).become(SimulatedCollector.Condition.RUNNING);
+
+        for (int i = 0; i < 4; i++) {
+            directors.getFirst().become(SimulatedCollector.Condition.RUNNING);
+            pass(gateway, 9_000);
+            directors.getFirst().become(SimulatedCollector.Condition.DEAD);
+            pass(gateway, 1_200);
+        }
+
+        assertThat(gateway.counters.ledger.balance().spooled()).isZero();
+    }
+
+    @Test
+    void aHungDirectorDoesNotStopTheOthersWhenSourcesAreDealtAnew() {
+        var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, 0, 3);
+        gateway.receive(0, 3);
+        pass(gateway, 5_000);
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
+        gateway.receive(0, 3);
+        gateway.world.directors.get(2).drained = true;
+        pass(gateway, 500);
+
+        gateway.receive(0, 4);
+        pass(gateway, 1_500);
+
+        assertThat(gateway.counters.of(Outcome.RELAYED).sum()).isEqualTo(10);
+    }
+
+    @Test
+    void datagramsThatComeAfterAnExpiryWaitTheWholeTime() {
+        var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, 0, 1);
+        gateway.world.directors.getFirst().drained = true;
+        gateway.receive(0, 1);
+        while (gateway.counters.of(Outcome.DROPPED).sum() == 0) {
+            gateway.world.time.step();
+        }
+
+        gateway.receive(0, 1);
+        pass(gateway, 2_000);
+
+        assertThat(gateway.counters.ledger.balance().waiting()).isOne();
+    }
+
+    @Test
+    void sharedConnectionsHoldLittleOnceTheGatewaysMemoryIsExhausted() {
+        var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, 0, 1);
+        gateway.world.directors.getFirst().drained = true;
+        gateway.bufferedBytesMax = 200_000;
+
+        for (int i = 0; i < 40; i++) {
+            gateway.receive(0, 500);
+        }
+
+        assertThat(gateway.bufferedBytes).isLessThan(300_000);
+        assertThat(gateway.counters.of(Outcome.DROPPED).sum()).isPositive();
+    }
+
+    @Test
+    void aDirectorThatPausesAtItsFirstConnectionsIsNotTrusted() {
+        var gateway = start(SimulatedSetup.Transport.TCP, 0, 1);
+        gateway.receive(0, 1);
+        pass(gateway, 50);
+
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
+        pass(gateway, 4_000);
+
+        assertThat(gateway.routes.all.getFirst().endpoint.hold().isTrusted()).isFalse();
+    }
+
+    /// With a `tcp` check, and messages that are dealt out to all Directors.
+    private static SimulatedProcess start(SimulatedSetup.Transport transport, int spoolBytes, int directors) {
+        var world = new SimulatedWorld(
+                1,
+                _ -> new SimulatedSetup(transport, spoolBytes, false, AMPLE, true, true, true, false, directors, 8000),
+                null);
+        world.audit.allowResends();
+        var gateway = new SimulatedProcess(world, () -> {});
+        pass(gateway, 1_000);
+        return gateway;
+    }
+
+    private static void pass(SimulatedProcess gateway, int millis) {
+        var over = new AtomicBoolean();
+        gateway.world.time.after(millis, () -> over.set(true));
+        while (!over.get()) {
+            gateway.world.time.step();
+        }
+    }
+}
