@@ -560,6 +560,7 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />
+        <tests.integration.parallelism>2</tests.integration.parallelism>
       </properties>
     </profile>
   </profiles>

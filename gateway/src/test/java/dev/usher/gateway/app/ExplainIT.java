@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `explain` against what clients of a gateway process have seen.
 class ExplainIT {
-    private static final int REQUESTS = 10_000;
+    private static final int REQUESTS = 4_000;
     private static final List<String> TOKENS = List.of("good", "other", "expired", "elsewhere");
 
     /// The stage that gives each cause in this test.

@@ -100,7 +100,8 @@ class HostileClientsIT {
                 assertThat(client.post("/", "event").status()).isEqualTo(200);
             }
             assertThat(gateway.process().adminApi().ready()).isTrue();
-            ConnectionFaults.pause(Duration.ofMillis(20));
+            // An overloaded gateway promises each source only ten connections a second.
+            ConnectionFaults.pause(Duration.ofMillis(150));
         })) {
             ExternalProgram.run(
                     folder,
@@ -116,19 +117,26 @@ class HostileClientsIT {
     }
 
     @Test
-    void fiveMinutesOfChurnAndRandomServerNamesHoldTheHeapFlat() {
+    void churnAndRandomServerNamesHoldTheHeapFlat() {
         var context = authority.clientContext();
         var random = new Random(1);
         try (var churn = new RepeatedAction(number -> connectOnce(context, random, number))) {
-            ConnectionFaults.pause(Duration.ofMinutes(1));
+            awaitThousands(churn, 4);
             long warm = liveHeapBytes();
-            ConnectionFaults.pause(Duration.ofMinutes(4));
+            awaitThousands(churn, 17);
             long end = liveHeapBytes();
             int connections = churn.stop();
 
             System.out.println("connections: " + connections + "; live heap: " + warm + " bytes, then " + end);
             assertThat(connections).isGreaterThan(20_000);
             assertThat(end - warm).isLessThan(2 << 20);
+        }
+    }
+
+    /// The time limit is for each thousand.
+    private static void awaitThousands(RepeatedAction action, int thousands) {
+        for (int i = 0; i < thousands; i++) {
+            action.awaitMore(1_000);
         }
     }
 

@@ -39,7 +39,7 @@ class ConsoleGatewaysIT extends BrowserTestCase {
             gateway.send("/", "");
             try (var device = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 device.getOutputStream().write("<13>hello\n".repeat(50).getBytes(StandardCharsets.UTF_8));
-                assertThat(ConsoleLocators.fact(page, "Messages")).hasText("50");
+                assertThat(ConsoleLocators.fact(page, "Messages received")).hasText("50");
                 assertThat(row(page, "gateway.crt")).containsText("localhost");
                 assertThat(row(page, "/up")).containsText("method: GET, HEAD; source: 127.0.0.0/8");
                 assertThat(row(page, "/up")).containsText("Fallback: east / in No such cluster Needs no token");

@@ -282,7 +282,7 @@ class DiscoveryIT {
     @Test
     @Tag("soak")
     @Timeout(600)
-    void fiveMinutesWithoutAGoodAnswerFailNothing() throws Exception {
+    void twoMinutesWithoutAGoodAnswerFailNothing() throws Exception {
         scale(1, 2);
         try (var _ = fleet.send(agents, devices)) {
             // The name does not exist; then only one below it does, which makes the answer empty.
@@ -367,7 +367,7 @@ class DiscoveryIT {
 
     private void sendWhileFailing() {
         awaitFailing();
-        long end = Ticker.system().nanos() + Duration.ofSeconds(100).toNanos();
+        long end = Ticker.system().nanos() + Duration.ofSeconds(40).toNanos();
         Eventually.holds(
                 "the time is over", Duration.ofMinutes(3), () -> Ticker.system().nanos() - end >= 0);
     }

@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests the permanent loss of two of three Directors.
 @Tag("soak")
 @Tag("failures")
+@Isolated("loads the machine")
 class LostMajorityIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

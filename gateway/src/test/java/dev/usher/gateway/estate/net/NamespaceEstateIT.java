@@ -9,18 +9,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs [FailureScenarios] under traffic and checks that each has only its expected effects. The logs of
 /// all processes stay in `target/namespace-estate`. Needs root.
 @Tag("failures")
-@Order(1)
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated("asserts times")
 class NamespaceEstateIT {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);

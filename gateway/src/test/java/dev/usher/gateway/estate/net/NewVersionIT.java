@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests a change of the Hazelcast version: its open-source edition has no rolling upgrade, so all sidecars
 /// of a cluster must be stopped before the first one starts with the new version.
 @Tag("soak")
 @Tag("failures")
+@Isolated("loads the machine")
 class NewVersionIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

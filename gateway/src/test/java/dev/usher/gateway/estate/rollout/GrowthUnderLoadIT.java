@@ -14,11 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Grows a managed cluster with TLS and real sidecars from 3 to 5 to 7, behind two gateways on PostgreSQL, while Agents
 /// send with one token. In each phase, the gateway that began it is killed.
 @Tag("soak")
 @Tag("rollouts")
+@Isolated("loads the machine")
 class GrowthUnderLoadIT {
 
     private static final System.Logger LOG = System.getLogger(GrowthUnderLoadIT.class.getName());

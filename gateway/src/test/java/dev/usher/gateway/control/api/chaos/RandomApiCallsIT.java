@@ -29,7 +29,7 @@ class RandomApiCallsIT {
     @Test
     @Tag("soak")
     void noRuleIsBrokenOnSqlite() throws Exception {
-        run(SQLITE, 1, CALLS);
+        run(SQLITE, 1, LONG_RUN_CALLS / 3);
     }
 
     @Test
@@ -47,7 +47,7 @@ class RandomApiCallsIT {
     @Test
     @Tag("soak")
     void noRuleIsBrokenInALongRunOnPostgresql() throws Exception {
-        runOnPostgresql(LONG_RUN_CALLS / 5);
+        runOnPostgresql(LONG_RUN_CALLS / 3);
     }
 
     private void runOnPostgresql(int calls) throws Exception {

@@ -277,6 +277,7 @@ class QueryPlansIT {
                 "insert into token (id, cluster, name, digest, created, expires, revoked, listeners, sources, last_used) "
                         + numbers.formatted(20_000)
                         + "select 'x' || i, 'c' || (1 + i % 60), 't' || i, 'y' || i, i, null, case when i % 2 = 0 then 1 end, '[]', '[]', null from n");
+        run(connection, "insert into token_traffic select digest, 1, 1, '' from token");
         run(connection, "insert into session " + numbers.formatted(5_000) + "select 'x' || i, 'a@b', 'c', i, i from n");
         run(
                 connection,
