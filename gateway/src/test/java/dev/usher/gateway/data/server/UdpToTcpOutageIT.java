@@ -35,6 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// A gateway process sends numbered datagrams on to a real syslog-ng, whose source and destination have their defaults.
 @Tag("soak")
 @Isolated
+@Tag("devices")
 class UdpToTcpOutageIT {
     private static final int RATE = Integer.getInteger("outage.rate", 50_000);
     private static final int PAUSE_SECOND = 10;
