@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes, disables and deletes clusters in the console.
@@ -286,6 +287,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void enablingRestoresEachDirector() {
         var path = createCluster("off", "off-2");
         var form = new FormPage(open(path));
@@ -305,6 +307,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void driftShowsForEachDirectorWithTheFileThatEndsIt() throws IOException {
         var path = createCluster("old");
         var form = new FormPage(open(path + "/configuration"));

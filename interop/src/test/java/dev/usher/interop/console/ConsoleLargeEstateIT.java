@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Counts bytes, rows and requests on the [LargeEstate]. [ConsoleBenchmarkIT] measures the times.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("soak")
 class ConsoleLargeEstateIT extends BrowserTestCase {
 
     @AutoClose
@@ -75,7 +76,6 @@ class ConsoleLargeEstateIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void aSearchFindsTheOldestOfAMillionEntries() {
         var page = openAndCount("/activity?object_type=Cluster");
         assertThat(row(page, "Change 1000000")).isVisible();
@@ -97,7 +97,6 @@ class ConsoleLargeEstateIT extends BrowserTestCase {
     }
 
     @Test
-    @Tag("soak")
     void tenTabsAllGetEvents() {
         var context = withPausedClock(login(large, ConsoleUser.ADMIN));
         var tabs = IntStream.range(0, 10)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Sends up to 50,000 numbered syslog messages a second through a gateway process while its Directors are killed,
 /// frozen, drained and updated, and compares what the Directors recorded with what was sent.
-@Tag("full")
+@Tag("soak")
 @Isolated
 @Tag("devices")
 class SyslogLossIT {
@@ -65,7 +65,6 @@ class SyslogLossIT {
     }
 
     @Test
-    @Tag("soak")
     void noMessageIsMissingWhenEveryDirectorIsKilledAndUpdated() throws Throwable {
         assertNoLossDuring(() -> {
             for (var each : estate.machines(CLUSTER)) {
