@@ -92,7 +92,9 @@ class SpoolOutageIT {
 
             collector.listen();
             int outage = sent;
-            send(udp, RATE, () -> sent > 2 * outage + 20 * RATE || sent % RATE == 0 && spooled() == 0);
+            // With a tcp check, replayed datagrams stay in the spool for a minute.
+            int graceSeconds = udp ? 20 + 60 : 20;
+            send(udp, RATE, () -> sent > 2 * outage + graceSeconds * RATE || sent % RATE == 0 && spooled() == 0);
 
             System.out.printf(
                     "%d sent in the outage, %d until the spool was empty, %d arrived, %d duplicates%n",
