@@ -91,7 +91,7 @@ public final class DatagramReplay extends Replay {
         if (reader.isStopped()) {
             backlogs.unread.recallUnlessHealthy();
             unread.keepOnlySince(nowNanos - STOP_NANOS);
-        } else if (queue.isNearlyFull() || sentRounds() >= ROUNDS_MAX || unread.failures() > 0) {
+        } else if (queue.isNearlyFull() || sentRounds() >= ROUNDS_MAX || unread.failures() > 0 && hasLongDoubt()) {
             // New datagrams need room, and a Director that keeps crashing must not stop all progress.
             unread.keepOnlySince(nowNanos - Receipt.DOUBT_MIN.toNanos());
         }
@@ -99,6 +99,11 @@ public final class DatagramReplay extends Replay {
             // They may wait for a route that no longer exists.
             rewind();
         }
+    }
+
+    private boolean hasLongDoubt() {
+        return lastDirectors != null
+                && Receipt.BY_HEALTHY_TIME.doubt(lastDirectors.healthSettings()).compareTo(Receipt.DOUBT_MIN) > 0;
     }
 
     @Override

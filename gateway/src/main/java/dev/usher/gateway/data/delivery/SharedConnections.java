@@ -52,6 +52,7 @@ public final class SharedConnections {
     private final @Nullable Lane[] byBucket = new Lane[SOURCE_BUCKETS];
 
     private long dealtNanos;
+    private long unreportedDrops;
 
     /// The event in which a full backlog last made all try to send or to spool.
     private long relievedNanos;
@@ -86,6 +87,7 @@ public final class SharedConnections {
         }
         if (lane.exceeds(1)) {
             lane.backlog.overflow.onRefused(lane.backlog);
+            unreportedDrops++;
             return false;
         }
         if (lane.roundBytes == 0) {
@@ -131,6 +133,9 @@ public final class SharedConnections {
         shared.countReceived();
         long nowNanos = callbacks.nowNanos();
         clock.tick(nowNanos);
+        callbacks.onMessagesLost(
+                unreportedDrops, "they were dropped, as neither limits.queue_size nor a spool had room");
+        unreportedDrops = 0;
         if (shared.isClosing()) {
             active.forEach(lane -> lane.backlog.finish());
         } else if (replaced.isEmpty()

@@ -320,7 +320,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         if (!failures.mayWrite(current.idleNanos(nowNanos))) {
             return;
         }
-        while (current.isWritable() && window.takesNext()) {
+        while (current.isWritable() && !owner.followsAnother() && window.takesNext()) {
             current.endpoint().director().countMessages(queue.nextNewMessages());
             var messages =
                     queue.takeNext(window.history() == History.SUSPECT && trial.hasTakenOthers(current.endpoint()));

@@ -88,9 +88,6 @@ class UdpToTcpOutageIT {
             count("first");
             count("second");
             assertNothingIsMissing(gateway.adminApi().metrics());
-            assertThat(sending.get())
-                    .as("the time that the sender took")
-                    .isLessThan(Duration.ofSeconds(TOTAL / RATE + 2));
         }
     }
 

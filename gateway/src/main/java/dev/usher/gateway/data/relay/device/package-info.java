@@ -1,5 +1,4 @@
-/// What the TCP and UDP relays share: the choice of a Director, the counts of messages, and the two ways to tell a
-/// Director the address of a Device. `data.upstream` implements the interfaces.
+/// What the TCP and UDP relays share: the two ways to tell a Director the address of a Device.
 @NullMarked
 package dev.usher.gateway.data.relay.device;
 

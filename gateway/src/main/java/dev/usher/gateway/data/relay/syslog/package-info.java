@@ -1,6 +1,5 @@
 /// Relays syslog over TCP message by message, so that a Device's connection outlives those to the Directors.
-/// [SyslogRelay] reads the Device; each [SyslogForwarder] delivers to one Director at a time. `data.pipeline` starts
-/// them.
+/// [SyslogRelay] reads the Device; `data.delivery` says where its messages go. `data.pipeline` starts it.
 @NullMarked
 package dev.usher.gateway.data.relay.syslog;
 
