@@ -266,7 +266,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
 
     @Override
     public Receipt receipt() {
-        return Receipt.BY_HEALTHY_TIME;
+        return Receipt.ByHealthyTime.INSTANCE;
     }
 
     @Override

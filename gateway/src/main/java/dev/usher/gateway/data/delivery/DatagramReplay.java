@@ -103,7 +103,10 @@ public final class DatagramReplay extends Replay {
 
     private boolean hasLongDoubt() {
         return lastDirectors != null
-                && Receipt.BY_HEALTHY_TIME.doubt(lastDirectors.healthSettings()).compareTo(Receipt.DOUBT_MIN) > 0;
+                && Receipt.ByHealthyTime.INSTANCE
+                                .doubt(lastDirectors.healthSettings())
+                                .compareTo(Receipt.DOUBT_MIN)
+                        > 0;
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.time.Duration;
 /// How Directors show that they have read messages. It has the only test for "the Director has failed", and the only
 /// formula for how long a message is in doubt. *Immutable.*
 public sealed interface Receipt {
-    Receipt BY_HEALTHY_TIME = new ByHealthyTime();
 
     /// The shortest time for which a datagram is in doubt.
     Duration DOUBT_MIN = Duration.ofSeconds(3);
@@ -24,11 +23,13 @@ public sealed interface Receipt {
     record ByClose(Duration confirmTimeout) implements Receipt {}
 
     /// By UDP: the Director stays healthy for as long as its checks may need to notice a hang.
-    record ByHealthyTime() implements Receipt {}
+    record ByHealthyTime() implements Receipt {
+        public static final Receipt INSTANCE = new ByHealthyTime();
+    }
 
     static Receipt of(ListenerProtocol protocol) {
         var syslog = protocol.syslog();
-        return syslog == null ? BY_HEALTHY_TIME : new ByClose(syslog.confirmTimeout());
+        return syslog == null ? ByHealthyTime.INSTANCE : new ByClose(syslog.confirmTimeout());
     }
 
     /// Whether `endpoint` may lose what it has not read. TCP outlasts a silence; datagrams overflow a buffer.

@@ -40,7 +40,7 @@ public final class UnreadLedger {
             EndpointHealth endpoint, MessageAccounting accounting, Function<MessageAccounting, UnreadCopies> copies) {
         return entries.computeIfAbsent(
                 new Key(endpoint, accounting.cluster()),
-                _ -> new Entry(endpoint, accounting, Receipt.BY_HEALTHY_TIME, copies.apply(accounting)));
+                _ -> new Entry(endpoint, accounting, Receipt.ByHealthyTime.INSTANCE, copies.apply(accounting)));
     }
 
     /// Adds syslog messages whose time begins at [#onReading]: a Director whose output is blocked passes its checks.

@@ -119,7 +119,7 @@ final class DirectorSocket {
 
     /// Closes the socket once it is settled; until then replies are relayed.
     void retire() {
-        if (Receipt.BY_HEALTHY_TIME.hasFailed(endpoint()) || hasOutdatedAddress() && host.hasFailed(address)) {
+        if (Receipt.ByHealthyTime.INSTANCE.hasFailed(endpoint()) || hasOutdatedAddress() && host.hasFailed(address)) {
             close(true);
         } else if (isSettled()) {
             close(false);
@@ -135,7 +135,7 @@ final class DirectorSocket {
         if (isOpen()) {
             onReady();
         }
-        close(Receipt.BY_HEALTHY_TIME.hasFailed(endpoint()));
+        close(Receipt.ByHealthyTime.INSTANCE.hasFailed(endpoint()));
     }
 
     /// @param failed whether the Director failed, so that it may not have read the last datagrams
