@@ -28,6 +28,16 @@ public interface BacklogOwner {
         return false;
     }
 
+    /// Whether other sources wait as well when the backlog waits.
+    default boolean isShared() {
+        return false;
+    }
+
+    /// About the most that it adds before it has the backlog's connection closed.
+    default long connectionBytesMax() {
+        return Long.MAX_VALUE;
+    }
+
     /// Whether the gateway or the listener ends.
     default boolean isClosing() {
         return false;

@@ -200,6 +200,9 @@ public final class HoldCheck {
 
     private void ask() {
         enter(Step.ASKING);
+        if (mustClose) {
+            status.onAsked(environment.nowNanos());
+        }
         question = new EmptyConnection(environment.nowNanos(), true, this::onAnswered, environment::newSocket);
         question.open();
     }
@@ -221,6 +224,9 @@ public final class HoldCheck {
             testSerial();
         } else if (elapsedNanos >= patienceNanos) {
             onUnanswered();
+        } else if (status.isHung() && !status.isFailing()) {
+            breakOff();
+            fail("it hangs (expected: that it reads its messages and closes an empty connection)");
         }
     }
 

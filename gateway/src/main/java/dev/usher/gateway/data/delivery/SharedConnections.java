@@ -292,6 +292,11 @@ public final class SharedConnections {
         }
 
         @Override
+        public boolean isShared() {
+            return true;
+        }
+
+        @Override
         public TimeoutClock clock() {
             return clock;
         }

@@ -8,7 +8,6 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.HoldStatus;
 import dev.usher.gateway.data.state.InFlightSlot;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +27,6 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
     /// So many windows may be among the [PendingCloses] before the next messages wait.
     private static final int PENDING_WINDOWS_MAX = 4;
 
-    /// How long a slow Director has to confirm what it got, before that is spooled too.
-    private static final long OVERFLOW_CONFIRM_NANOS = Duration.ofSeconds(2).toNanos();
-
     private static final int NEARLY_REPLAYED = 1 << 16;
 
     final MessageQueue queue;
@@ -44,6 +40,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
     private final FailedAttempts failures;
     private final ResendWindow window;
     private final MessageTrial trial;
+    private final DirectorPatience patience;
     private final PendingCloses closes = new PendingCloses();
 
     /// Where messages go while it can be selected.
@@ -53,9 +50,6 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
 
     private Intake intake = Intake.OPEN;
     private Stepping stepping = Stepping.IDLE;
-
-    /// Since when the overflow waits for the end of the connection; null if it does not.
-    private @Nullable Long overflowNanos;
 
     /// When a message was last written, or none was waiting.
     private long lastDeliveryNanos;
@@ -89,6 +83,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         this.lastDeliveryNanos = callbacks.nowNanos();
         this.failures = new FailedAttempts(settings.confirmTimeout());
         this.trial = new MessageTrial(queue, callbacks, settings.confirmInterval());
+        this.patience = new DirectorPatience(this, overflow, owner);
         this.window = new ResendWindow(settings, callbacks, queue);
     }
 
@@ -167,6 +162,10 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
             current.abort(true);
             callbacks.onDirectorStalled(current.endpoint());
             failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
+        } else if (current != null && patience.hangs(current, nowNanos)) {
+            current.abort(true);
+            current.endpoint().hold().onHung();
+            failOver(current.endpoint(), "it hung");
         } else {
             advance();
         }
@@ -238,12 +237,12 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         var current = connection;
         if (current == null) {
             connect(nowNanos);
-        } else if (isTooSlow(nowNanos)) {
+        } else if (patience.isTooSlow(queue, nowNanos)) {
             current.abort(false);
             failOver(current.endpoint(), "it was too slow, so its messages were spooled");
         } else if (current.isOpen()) {
             boolean leaving =
-                    !current.endpoint().equals(endpoint) || current.hasOutdatedAddress() || overflowNanos != null;
+                    !current.endpoint().equals(endpoint) || current.hasOutdatedAddress() || patience.overflowWaits();
             if (!leaving) {
                 write(current, nowNanos);
             }
@@ -258,18 +257,6 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         }
     }
 
-    /// Notes when the overflow wants the waiting messages, and returns whether it can wait no longer for the
-    /// Director to confirm the earlier ones.
-    private boolean isTooSlow(long nowNanos) {
-        if (overflowNanos == null
-                && overflow.takesOver(this)
-                && (isCritical()
-                        || queue.nextHistory() == History.NEW && owner.pressure() == BacklogOwner.Pressure.FULL)) {
-            overflowNanos = nowNanos;
-        }
-        return overflowNanos != null && (isCritical() || nowNanos - overflowNanos >= OVERFLOW_CONFIRM_NANOS);
-    }
-
     private void connect(long nowNanos) {
         // If the Director has died, its pending closes are refuted in a moment, and their messages must go first.
         if (!hasWaiting()
@@ -277,8 +264,9 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
                 || !closes.isEmpty() && failures.isRecent(nowNanos) && !isCritical()) {
             return;
         }
-        boolean stuck = (overflowNanos != null || failures.areRepeated() || isCritical()) && overflow.takesOver(this);
-        overflowNanos = null;
+        boolean stuck =
+                (patience.overflowWaits() || failures.areRepeated() || isCritical()) && overflow.takesOver(this);
+        patience.onConnectionEnded();
         if (stuck || overflow.isBehind(this) || !receipt.hasDirector(directors())) {
             overflow.onHeldUp(this);
         }
@@ -366,7 +354,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         if (closes.isEmpty()) {
             return;
         }
-        for (var confirmed : closes.takeConfirmed(window.fullBytes())) {
+        for (var confirmed : closes.takeConfirmed(Math.min(window.fullBytes(), owner.connectionBytesMax()))) {
             failures.clear();
             confirmed.confirm(queue);
             callbacks.unreadMessages().onReading(confirmed.endpoint(), accounting);
@@ -413,6 +401,9 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
 
     private void recordBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
         failures.onBroken();
+        if (failures.areRepeated()) {
+            callbacks.onConnectionsRejected(failed);
+        }
         callbacks.unreadMessages().onFailed(failed);
         trial.onBrokenConnection(failed, written);
     }

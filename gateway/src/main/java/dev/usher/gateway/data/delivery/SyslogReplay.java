@@ -273,6 +273,16 @@ public final class SyslogReplay extends Replay {
         }
 
         @Override
+        public boolean isShared() {
+            return true;
+        }
+
+        @Override
+        public long connectionBytesMax() {
+            return environment.roundBytes();
+        }
+
+        @Override
         public TimeoutClock clock() {
             return clock;
         }

@@ -35,6 +35,9 @@ public interface UpstreamCallbacks {
     /// Logs that `endpoint` has neither read nor confirmed its messages in time.
     void onDirectorStalled(EndpointHealth endpoint);
 
+    /// Logs that `endpoint` accepts connections and then breaks them, again and again.
+    void onConnectionsRejected(EndpointHealth endpoint);
+
     /// Logs that messages are held back, as connections to `endpoint` keep breaking with them.
     void onMessagesSuspect(EndpointHealth endpoint);
 

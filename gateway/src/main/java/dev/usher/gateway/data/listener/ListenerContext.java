@@ -45,6 +45,7 @@ public final class ListenerContext {
     public final LogThrottle loopWarnings;
     public final LogThrottle lossWarnings;
     public final LogThrottle stallWarnings;
+    public final LogThrottle rejectionWarnings;
     public final LogThrottle rateNotices;
     public final LogThrottle truncationWarnings;
     public final @Nullable Spool spool;
@@ -83,6 +84,7 @@ public final class ListenerContext {
         this.lossWarnings = new LogThrottle(ticker);
         this.rateNotices = new LogThrottle(ticker);
         this.stallWarnings = new LogThrottle(ticker);
+        this.rejectionWarnings = new LogThrottle(ticker);
         this.truncationWarnings = new LogThrottle(ticker);
         this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);
     }

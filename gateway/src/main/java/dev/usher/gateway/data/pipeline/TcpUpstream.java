@@ -153,6 +153,19 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
+    public void onConnectionsRejected(EndpointHealth endpoint) {
+        listener.rejectionWarnings.log(suppressed -> LOG.log(
+                System.Logger.Level.WARNING,
+                "listener {0}: director {1} keeps closing new connections, so messages from {2} wait (expected: a "
+                        + "connection limit at the Director above the number of TCP Devices, as max-connections() of "
+                        + "syslog-ng){3}",
+                listener.name,
+                endpoint.director(),
+                sender(),
+                suppressed));
+    }
+
+    @Override
     public void onMessagesSuspect(EndpointHealth endpoint) {
         listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,

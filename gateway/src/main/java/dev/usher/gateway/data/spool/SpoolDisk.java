@@ -120,9 +120,13 @@ final class SpoolDisk {
         long used = usedBytes.get();
         if (!loggedFull && used > 0 && used >= sizeBytes) {
             loggedFull = true;
-            log.log(System.Logger.Level.WARNING, "spool {0}: full, so TCP waits and datagrams are dropped", folder);
-        } else if (used < sizeBytes / 2) {
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "spool {0}: full, so TCP waits, and datagrams are dropped once limits.queue_size is full too",
+                    folder);
+        } else if (loggedFull && used < sizeBytes / 2) {
             loggedFull = false;
+            log.log(System.Logger.Level.INFO, "spool {0}: half of it is free again", folder);
         }
     }
 

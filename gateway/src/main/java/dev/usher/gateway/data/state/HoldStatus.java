@@ -39,6 +39,10 @@ public final class HoldStatus {
     /// When the latest empty connection that was held for its whole time had been opened; null if none since a break.
     private @Nullable Long heldNanos;
 
+    /// When the check opened the first question since the last answer; null if it has opened none.
+    private @Nullable Long questionNanos;
+
+    private boolean hung;
     private @Nullable Long brokenNanos;
     private @Nullable Long answeredNanos;
     private @Nullable Long endedUnaskedNanos;
@@ -140,6 +144,7 @@ public final class HoldStatus {
     /// Ends the check, as the endpoint serves one connection at a time. Its closes are trusted until a connection
     /// fails.
     public synchronized void onSerial() {
+        forgetQuestion();
         serial = true;
         failing = false;
         recovering = false;
@@ -162,8 +167,35 @@ public final class HoldStatus {
         failing = false;
     }
 
+    /// Notes that the check has opened a connection and ended it at once, which the endpoint must close.
+    public synchronized void onAsked(long nowNanos) {
+        if (questionNanos == null) {
+            questionNanos = nowNanos;
+        }
+    }
+
+    /// How long the endpoint has left such connections open.
+    public synchronized long unansweredNanos(long nowNanos) {
+        return questionNanos == null ? 0 : nowNanos - questionNanos;
+    }
+
+    /// Asks the check to eject the endpoint now, unless it answers first.
+    public synchronized void onHung() {
+        hung = true;
+    }
+
+    public synchronized boolean isHung() {
+        return hung;
+    }
+
+    private void forgetQuestion() {
+        questionNanos = null;
+        hung = false;
+    }
+
     /// Notes that the endpoint has closed a connection that was opened at `openedNanos` and ended at once.
     public synchronized void onAnswered(long openedNanos) {
+        forgetQuestion();
         if (!isAtOrAfter(answeredNanos, openedNanos)) {
             answeredNanos = openedNanos;
         }
@@ -196,6 +228,7 @@ public final class HoldStatus {
     /// Notes that the check has ended, so that the next [#want] starts another.
     public synchronized void onCheckEnded(Object ended, long nowNanos) {
         if (ended.equals(check)) {
+            forgetQuestion();
             onBroken(nowNanos);
             failing = false;
             recovering = false;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Faults that last longer than a schedule of [DeliverySimulation], or that few schedules reach.
 class DeliveryScenariosTest {
@@ -43,6 +45,36 @@ class DeliveryScenariosTest {
         pass(gateway, 1_500);
 
         assertThat(gateway.counters.of(Outcome.RELAYED).sum()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 16 * AMPLE})
+    void sharedConnectionsLeaveAHungDirectorLongBeforeTheConfirmTimeout(int spoolBytes) {
+        var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, spoolBytes, 2, 60_000);
+        gateway.receive(0, 2);
+        pass(gateway, 5_000);
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
+
+        for (int i = 0; i < 100; i++) {
+            gateway.receive(0, 100);
+            pass(gateway, 100);
+        }
+        pass(gateway, 25_000);
+
+        assertThat(gateway.counters.ledger.balance().confirmed()).isEqualTo(10_002);
+    }
+
+    @Test
+    void sharedConnectionsStayWhileAllDirectorsHang() {
+        var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, 0, 2, 60_000);
+        gateway.receive(0, 2);
+        pass(gateway, 5_000);
+        gateway.world.directors.forEach(each -> each.become(SimulatedCollector.Condition.PAUSED));
+
+        gateway.receive(0, 200);
+        pass(gateway, 30_000);
+
+        assertThat(gateway.counters.of(Outcome.POSSIBLY_DUPLICATED).sum()).isZero();
     }
 
     @Test
@@ -88,9 +120,25 @@ class DeliveryScenariosTest {
 
     /// With a `tcp` check, and messages that are dealt out to all Directors.
     private static SimulatedProcess start(SimulatedSetup.Transport transport, int spoolBytes, int directors) {
+        return start(transport, spoolBytes, directors, SimulatedSetup.CONFIRM_TIMEOUT_MILLIS);
+    }
+
+    private static SimulatedProcess start(
+            SimulatedSetup.Transport transport, int spoolBytes, int directors, int confirmTimeoutMillis) {
         var world = new SimulatedWorld(
                 1,
-                _ -> new SimulatedSetup(transport, spoolBytes, false, AMPLE, true, true, true, false, directors, 8000),
+                _ -> new SimulatedSetup(
+                        transport,
+                        spoolBytes,
+                        false,
+                        AMPLE,
+                        true,
+                        true,
+                        true,
+                        false,
+                        directors,
+                        8000,
+                        confirmTimeoutMillis),
                 null);
         world.audit.allowResends();
         var gateway = new SimulatedProcess(world, () -> {});

@@ -91,7 +91,7 @@ final class SimulatedHealth {
 
     /// Notes a message that no close will confirm.
     void doubt(MessageAudit.Message message, boolean byUdp, boolean direct) {
-        int millis = byUdp ? datagramDoubtMillis() : SimulatedSetup.CONFIRM_TIMEOUT_MILLIS;
+        int millis = byUdp ? datagramDoubtMillis() : world.setup.confirmTimeoutMillis();
         doubted.add(new Doubted(message, message.sends, byUdp, direct, healthyMillis + millis - 2 * TICK_MILLIS));
     }
 

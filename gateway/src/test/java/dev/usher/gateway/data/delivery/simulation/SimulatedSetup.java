@@ -23,7 +23,8 @@ record SimulatedSetup(
         boolean tcpCheck,
         boolean fallback,
         int directors,
-        int confirmIntervalMillis) {
+        int confirmIntervalMillis,
+        int confirmTimeoutMillis) {
     static final int AMPLE_BYTES = 1 << 20;
     static final int WINDOW_BYTES = 2048;
     static final int CONFIRM_TIMEOUT_MILLIS = 5000;
@@ -48,7 +49,8 @@ record SimulatedSetup(
                 random.nextInt(6) == 0,
                 random.nextInt(4) == 0,
                 1 + random.nextInt(3),
-                random.nextBoolean() ? 1500 : 8000);
+                random.nextBoolean() ? 1500 : 8000,
+                CONFIRM_TIMEOUT_MILLIS);
     }
 
     boolean hasSpool() {
@@ -57,7 +59,7 @@ record SimulatedSetup(
 
     ListenerSettings listener(Transport current) {
         var confirmed = "resend: " + (resend ? "on" : "off") + ", messages: {resend_window: " + WINDOW_BYTES
-                + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + CONFIRM_TIMEOUT_MILLIS
+                + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + confirmTimeoutMillis
                 + "ms";
         var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: 3s}, session: "
                 + (spread ? "none" : "source");

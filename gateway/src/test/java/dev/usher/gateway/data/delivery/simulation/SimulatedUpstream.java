@@ -88,6 +88,11 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     }
 
     @Override
+    public void onConnectionsRejected(EndpointHealth endpoint) {
+        process.world.note("rejected by", endpoint);
+    }
+
+    @Override
     public void onMessagesSuspect(EndpointHealth endpoint) {
         process.world.note("suspect at", endpoint);
         process.world.audit.allowCountedLosses();
