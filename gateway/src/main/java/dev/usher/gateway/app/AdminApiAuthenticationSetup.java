@@ -67,12 +67,16 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         }
         this.apiTokens = new ApiTokenAuthenticator(settings.apiTokens());
         this.trustedProxies = IpAllowList.of(settings.trustedProxies());
-        if (firstUser == null
-                && settings.users().isEmpty()
-                && settings.oidc() == null
-                && settings.apiTokens().isEmpty()) {
-            LOG.log(Level.INFO, "nobody can log in: the console and commands need admin.users or admin.api_tokens");
-        }
+        updateLocalAccess(settings);
+    }
+
+    /// Where the file names people, each logs in, so that permissions and the activity log tell them apart.
+    private void updateLocalAccess(AdminSettings settings) {
+        logins.local().setEnabled(settings.users().isEmpty() && settings.oidc() == null);
+    }
+
+    boolean hasLocalAccess() {
+        return logins.local().user().isPresent();
     }
 
     /// Where the first user is stored: beside a SQLite file, or in the PostgreSQL database that gateways
@@ -129,6 +133,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     void replaceOperators(AdminSettings settings, List<UserSettings> users) {
         logins.replaceAccounts(new OperatorAccounts(users, settings.oidc()));
         apiTokens.replaceTokens(settings.apiTokens());
+        updateLocalAccess(settings);
         // The store may have become reachable after `users` was loaded without it.
         firstUserPending = firstUser != null && users.isEmpty();
         onStoreAvailable(settings);

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.reload.CertificateReloader;
@@ -12,6 +13,7 @@ import dev.usher.gateway.control.api.events.EventBroadcaster;
 import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.api.server.AdminServerBinding;
+import dev.usher.gateway.control.api.server.LocalApiServer;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
@@ -25,6 +27,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +38,7 @@ final class AdminBuilder {
     private final @Nullable ReloadableCertificates certificates;
     private final Vertx vertx;
 
-    record Components(AdminServer server, EventBroadcaster events) {}
+    record Components(AdminServer server, EventBroadcaster events, LocalSocketLifecycle localSocket) {}
 
     /// Loads the certificate of the management API and creates its event loop; binds nothing yet.
     AdminBuilder(StartupContext context) throws CertificateLoadException {
@@ -94,7 +97,31 @@ final class AdminBuilder {
         context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.
         context.onStop(events::close);
-        return new Components(server, events);
+        var localSocket =
+                new LocalSocketLifecycle(new LocalApiServer(vertx, api, localUrl(server.port())), this::describe);
+        context.onStop(localSocket::close);
+        return new Components(server, events, localSocket);
+    }
+
+    /// The admin address for a browser on this machine. Without TLS it is not `localhost`, which browsers try at `::1`
+    /// first, where another user could listen.
+    private String localUrl(int port) {
+        var admin = context.configuration().admin();
+        var host = admin.address().host();
+        if (host.matches("(?i)[0.:]*|localhost")) {
+            host = admin.tls() == null ? "127.0.0.1" : "localhost";
+        }
+        return (admin.tls() == null ? "http://" : "https://") + HostAndPort.format(host, port);
+    }
+
+    private String describe() {
+        var configuration = context.configuration();
+        return configuration.gateway().name() + ", process "
+                + ProcessHandle.current().pid()
+                + configuration.listeners().stream()
+                        .limit(3)
+                        .map(listener -> ", " + listener.name() + " on " + listener.address())
+                        .collect(Collectors.joining());
     }
 
     private LocalGateway startReports(

@@ -135,6 +135,7 @@ final class Gateway {
                             FIRST_CHECKS_TIMEOUT);
         }
         sockets.startAccepting();
+        admin.localSocket().setOpen(operatorAccess.hasLocalAccess());
         // Only now, as a reload could close a socket that is still waiting to be read.
         reloader.start();
         logStart(admin.server().port(), control.controlChannel().channel());
@@ -194,6 +195,7 @@ final class Gateway {
         });
         configuration = next;
         operatorAccess.replaceOperators(next.admin(), users);
+        admin.localSocket().setOpen(operatorAccess.hasLocalAccess());
     }
 
     /// Reloads the configuration soon, and the certificates whose files have changed.
@@ -243,6 +245,7 @@ final class Gateway {
     /// rosters and health checks are followed to the end, so revocations and drains reach what is still in flight.
     void giveWay() {
         reloader.close();
+        admin.localSocket().close();
         data.shutdown().giveWay(control.controlChannel()::stop);
         admin.events().close();
         admin.server().finish(LAST_API_REQUESTS_TIMEOUT).await();

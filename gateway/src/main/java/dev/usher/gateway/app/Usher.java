@@ -39,14 +39,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
-/// Main class: the command `usher`. A new subcommand is one class, listed in [#commandLine].
+/// Main class: the command `usher`. A new subcommand is one class, listed in [#commandLine] and [CommandGroups].
 @Command(
         name = "usher",
         description = "Gateway and load balancer for telemetry collectors.",
         versionProvider = VersionCommand.class,
-        commandListHeading = "%nCommands:%n",
+        commandListHeading = "",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:fine", "1:failed", "2:wrong usage", "78:bad configuration"})
 public final class Usher extends BaseCommand.Group {
@@ -96,11 +97,12 @@ public final class Usher extends BaseCommand.Group {
         }
     }
 
-    /// Creates the command with its verbs, in the order of the help text. Inspecting all of them takes longer than
+    /// Creates the command with its verbs. Inspecting all of them takes longer than
     /// a call of the API, so it gets only the one that `arguments` begin with, if there is one.
     public static CommandLine commandLine(CommandEnvironment context, String... arguments) {
         var terminal = context.terminal();
         var commandLine = new CommandLine(new Usher(context));
+        commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         var local = List.of(
                 new GatewayCommand(),
                 new ReloadCommand(),

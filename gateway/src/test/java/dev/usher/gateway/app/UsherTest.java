@@ -334,6 +334,10 @@ class UsherTest {
         assertThat(usher("--help")).isZero();
 
         assertThat(out.toString()).contains("validate", "token", "password", "version", "78");
+        assertThat(out.toString()).containsSubsequence("See what is happening:", "  console ", "Run:", "  gateway ");
+        assertThat(out.toString().replaceFirst("(?s).*Other:", "").lines().filter(line -> line.matches("  [a-z].*")))
+                .as("only version and help have no job")
+                .hasSize(2);
     }
 
     private int usher(String... arguments) {

@@ -61,6 +61,8 @@ public final class JavaProcess implements AutoCloseable {
         command.add("@" + Path.of("bin", "jvm.options").toAbsolutePath());
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
+        // Commands find the local sockets of gateways there.
+        command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
         var classPath = System.getProperty("java.class.path");
         var jar = Path.of("target", "usher.jar").toAbsolutePath().toString();
         if (classPath.contains(jar)) {

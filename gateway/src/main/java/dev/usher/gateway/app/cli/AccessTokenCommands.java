@@ -118,7 +118,10 @@ public final class AccessTokenCommands {
     }
 
     /// `usher token create CLUSTER NAME`: has a gateway create an access token of a stored cluster.
-    @Command(name = "create", description = "Creates an access token of a cluster: prints its value, once.")
+    @Command(
+            name = "create",
+            hidden = true,
+            description = "Creates an access token of a cluster: prints its value, once.")
     public static final class Create extends TokenCreation {
 
         @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its cluster.")

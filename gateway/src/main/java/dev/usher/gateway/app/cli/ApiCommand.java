@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /// A command that calls the management API. Address, credential and authorities each come from a flag, else from the
-/// environment, else from the current context. `--context` is a flag for all three.
+/// environment, else from the current context. `--context` is a flag for all three. Without a credential, it uses the
+/// local socket of a gateway that the same user runs.
 public abstract class ApiCommand extends OutputCommand {
 
     @Option(names = "--context", paramLabel = "CONTEXT", description = "A saved login. Default: the current one.")
@@ -27,7 +28,7 @@ public abstract class ApiCommand extends OutputCommand {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The admin address. Default: USHER_ADMIN_URL, else the context's.")
+            description = "The admin address. Default: USHER_ADMIN_URL, else the context's, else your own gateway.")
     String url = "";
 
     @Option(
@@ -84,6 +85,15 @@ public abstract class ApiCommand extends OutputCommand {
             return newClient(target, checked(() -> AdminApiClient.bearer(AdminApiClient.TOKEN_VARIABLE, token)));
         }
         if (target.credential().isEmpty()) {
+            boolean addressed = !first(
+                            url,
+                            variable(AdminApiClient.URL_VARIABLE),
+                            saved.current().url())
+                    .isEmpty();
+            var own = contextName.isEmpty() ? OwnGatewayChoice.client(this, addressed ? target.url() : "") : null;
+            if (own != null) {
+                return own;
+            }
             throw wrongUsage(target.url() + ": not logged in (expected: usher login"
                     + (contextName.isEmpty() ? ", or an API token in USHER_API_TOKEN)" : ")"));
         }

@@ -13,6 +13,7 @@ public final class ApiVerbs {
                 new LoginCommand.Logout(),
                 new EndSessionsCommand(),
                 new ContextCommand(),
+                new ConsoleCommand(),
                 new GetCommand(),
                 new DescribeCommand(),
                 new ExplainCommand(),

@@ -62,6 +62,6 @@ final class DeleteCommand extends NamedObjectsCommand {
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
-                + target(SavedContexts.read(context().environment())).url() + "? " + consequence + "[y/N] ";
+                + apiClient().url() + "? " + consequence + "[y/N] ";
     }
 }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -44,6 +43,10 @@ public final class AdminApiClient implements AutoCloseable {
     private final URI baseUrl;
     private final Map<String, String> credential;
     private final RequestSender sender;
+
+    /// Null unless requests go by the local socket.
+    private @Nullable OwnGateway own;
+
     private Duration responseTimeout = TIMEOUT_DEFAULT;
 
     /// @param credential the headers that authenticate a request
@@ -54,6 +57,17 @@ public final class AdminApiClient implements AutoCloseable {
         // The JDK's client would read all public authorities, also for an address without TLS.
         this.sender =
                 new RequestSender(baseUrl.getScheme().equals("http") ? JdkTls.context(null) : tls, Ticker.system());
+    }
+
+    /// A client that calls by the local socket.
+    public static AdminApiClient of(OwnGateway gateway) {
+        var client = new AdminApiClient(URI.create(gateway.url()), Map.of(), null);
+        client.own = gateway;
+        return client;
+    }
+
+    public URI url() {
+        return baseUrl;
     }
 
     /// The credential for an API token.
@@ -253,8 +267,8 @@ public final class AdminApiClient implements AutoCloseable {
                 : List.of();
     }
 
-    private HttpResponse<String> exchange(
-            String method, String path, @Nullable JsonObject body, @Nullable Long revision) throws IOException {
+    private AdminApiReply exchange(String method, String path, @Nullable JsonObject body, @Nullable Long revision)
+            throws IOException {
         // The JDK's client refuses a TLS server name that ends with a dot.
         var server = baseUrl.toString().replaceFirst("^(https://[^:/]+)\\.(?=[:/]|$)", "$1");
         var builder = HttpRequest.newBuilder(URI.create(server + "/api/v1" + path));
@@ -265,11 +279,11 @@ public final class AdminApiClient implements AutoCloseable {
         if (revision != null) {
             builder.header("If-Match", "\"" + revision + "\"");
         }
-        var request = builder.method(method, BodyPublishers.ofString(body == null ? "" : body.encode()))
-                .build();
-        HttpResponse<String> response;
+        var text = body == null ? "" : body.encode();
+        var request = builder.method(method, BodyPublishers.ofString(text)).build();
+        AdminApiReply response;
         try {
-            response = sender.send(request, responseTimeout);
+            response = transmit(request, text);
         } catch (IOException e) {
             throw new IOException(baseUrl + ": " + escapeLine(RequestFailure.describe(request, e)), e);
         }
@@ -284,7 +298,16 @@ public final class AdminApiClient implements AutoCloseable {
         return response;
     }
 
-    private JsonObject json(HttpResponse<String> response) throws AdminApiException {
+    private AdminApiReply transmit(HttpRequest request, String body) throws IOException {
+        if (own != null) {
+            own = own.current();
+            return own.socket().send(request, body, responseTimeout);
+        }
+        var response = sender.send(request, responseTimeout);
+        return new AdminApiReply(response.statusCode(), response.headers(), response.body());
+    }
+
+    private JsonObject json(AdminApiReply response) throws AdminApiException {
         try {
             return response.statusCode() == 204 ? new JsonObject() : new JsonObject(response.body());
         } catch (DecodeException _) {

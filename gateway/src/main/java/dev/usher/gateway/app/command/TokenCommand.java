@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 /// `usher token …`: creates, lists and revokes access tokens.
 @Command(
         name = "token",
-        description = "Access tokens.",
+        description = {
+            "Lists and revokes tokens, or generates an entry for the configuration file.",
+            "To make a token of a stored cluster: usher create token NAME --cluster CLUSTER"
+        },
         subcommands = {
             TokenCommand.Generate.class,
             AccessTokenCommands.Create.class,

@@ -33,6 +33,9 @@ final class InheritingTransport extends EpollTransport implements Transport {
 
     @Override
     public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
+        if (domainSocket) {
+            return super.serverChannelFactory(true);
+        }
         var address = Objects.requireNonNull(addresses.poll(), "more servers than addresses");
         var unbound = super.serverChannelFactory(domainSocket);
         return () -> {

@@ -33,6 +33,7 @@ public final class LoginAuthenticator implements AutoCloseable {
     private final PasswordVerifier passwordVerifier = new PasswordVerifier();
     private volatile OperatorAccounts accounts;
     private final LoginSessions sessions;
+    private final LocalAccess local;
     private final FailedLoginThrottle emailThrottle;
     private final FailedLoginThrottle addressThrottle;
 
@@ -46,9 +47,19 @@ public final class LoginAuthenticator implements AutoCloseable {
     public LoginAuthenticator(OperatorAccounts accounts, LoginSessions sessions) {
         this.accounts = accounts;
         this.sessions = sessions;
+        this.local = new LocalAccess(sessions.timeouts, sessions.ticker);
         this.emailThrottle = new FailedLoginThrottle(sessions.ticker);
         this.sourceThrottle = new FailedLoginThrottle(sessions.ticker);
         this.addressThrottle = new FailedLoginThrottle(sessions.ticker);
+    }
+
+    public LocalAccess local() {
+        return local;
+    }
+
+    /// Whether anybody has a password.
+    public boolean hasAccounts() {
+        return !accounts.isEmpty();
     }
 
     /// Replaces all accounts after a reload; sessions of removed ones become invalid.
@@ -108,12 +119,13 @@ public final class LoginAuthenticator implements AutoCloseable {
 
     public CompletableFuture<Void> logout(LoginSession session, String ip) {
         LOG.log(Level.INFO, "{0} logged out from {1}", session.user().email(), ip);
-        return sessions.end(session.digest());
+        return local.sessionsOf(session.user().email()).orElse(sessions).end(session.digest());
     }
 
     /// Ends all sessions of one user, who can still log in again.
     public CompletableFuture<EndedSessions> endSessions(String email, ChangeAuthor author) {
-        return sessions.endAll(email, author).thenApply(ended -> {
+        var owned = local.sessionsOf(email).orElse(sessions);
+        return owned.endAll(email, author).thenApply(ended -> {
             LOG.log(Level.INFO, "{0} ended the sessions of {1} from {2}", author.user(), email, author.ip());
             return ended;
         });

@@ -37,6 +37,10 @@ public final class OperatorAccounts {
                 .toList();
     }
 
+    boolean isEmpty() {
+        return accounts.isEmpty();
+    }
+
     Optional<OidcSettings> oidc() {
         return Optional.ofNullable(oidc);
     }

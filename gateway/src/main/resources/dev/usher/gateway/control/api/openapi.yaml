@@ -234,6 +234,45 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/Patience"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /sessions/link:
+    get:
+      operationId: getLinkOffer
+      summary: Whether `usher console` gives links
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      responses:
+        "200":
+          description: The ways to log in
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LinkOffer"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+    post:
+      operationId: loginByLink
+      summary: Log in with a link of `usher console`
+      tags: [Gateway]
+      security: []
+      x-permissions: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/LinkLogin"}
+            example: {code: dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk}
+      responses:
+        "201":
+          description: A session at this gateway; the link is used up
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LinkSession"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
   /sessions/current:
     get:
       operationId: getSession
@@ -1910,6 +1949,25 @@ components:
               reason: {$ref: "#/components/schemas/ExclusionReason"}
               detail: {type: string}
               until: {$ref: "#/components/schemas/OptionalTime"}
+    LinkOffer:
+      type: object
+      additionalProperties: false
+      required: [enabled, passwords]
+      properties:
+        enabled: {type: boolean}
+        passwords: {type: boolean, description: Whether anybody can log in with a password}
+    LinkLogin:
+      type: object
+      additionalProperties: false
+      required: [code]
+      properties:
+        code: {type: string, writeOnly: true, description: What follows `link=` in the link}
+    LinkSession:
+      type: object
+      additionalProperties: false
+      required: [token]
+      properties:
+        token: {type: string, description: A bearer token that stands for the session's cookie}
     OidcOffer:
       type: object
       additionalProperties: false

@@ -12,6 +12,18 @@ for (const type of ['pointerdown', 'pointermove', 'keydown', 'wheel']) {
   addEventListener(type, () => (inputAt = performance.now()), { capture: true, passive: true });
 }
 
+// A link's session is no cookie, which the browser would also send to other users' ports on this machine.
+const LINK_TOKEN = 'link-session';
+
+/** @param {string} token */
+export const setLinkToken = (token) => localStorage.setItem(LINK_TOKEN, token);
+
+/** @returns {Record<string, string>} */
+export function linkHeaders() {
+  const token = localStorage.getItem(LINK_TOKEN);
+  return token ? { Authorization: `Bearer ${token}` } : {};
+}
+
 export const can = (permission) => session.user?.permissions.includes(permission) ?? false;
 
 /** A problem document of the API; `status` is 0 if there was no response. */
@@ -70,7 +82,7 @@ export function nullWithoutStore(error) {
  */
 export async function request(method, path, { query, body, revision }) {
   const user = session.user;
-  const headers = {};
+  const headers = linkHeaders();
   if (user && method !== 'GET') headers['X-CSRF-Token'] = user.csrf;
   if (performance.now() - inputAt > IDLE_AFTER_MS) headers['X-Usher-Idle'] = 'true';
   if (body) headers['Content-Type'] = 'application/json';
@@ -86,6 +98,8 @@ export async function request(method, path, { query, body, revision }) {
     throw new ApiError(0, { detail: `The gateway does not answer.${unknown}` });
   }
   if (response.status === 401 && session.user === user) session.user = null;
+  if (content?.code === 'token_unknown' && headers.Authorization === linkHeaders().Authorization)
+    localStorage.removeItem(LINK_TOKEN);
   if (!response.ok) throw new ApiError(response.status, content);
   return content;
 }

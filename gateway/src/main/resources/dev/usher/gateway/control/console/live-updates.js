@@ -1,5 +1,5 @@
 // Decides when the visible page loads its data again: after each change, and regularly for rates and counts.
-import { session } from './api.js';
+import { linkHeaders, session } from './api.js';
 import { page, redraw, refresh } from './page.js';
 
 const POLL_MS = 2500;
@@ -21,14 +21,14 @@ export function startLiveUpdates() {
   };
   document.addEventListener('visibilitychange', check);
   setInterval(check, 1000);
-  if (isWatched()) worker.postMessage('keep connected');
+  if (isWatched()) worker.postMessage(linkHeaders());
 }
 
 const isWatched = () => session.user && !document.hidden;
 
 function check() {
   if (!isWatched()) return;
-  worker.postMessage('keep connected');
+  worker.postMessage(linkHeaders());
   if (performance.now() - page.requestedAt > POLL_MS) refresh();
   redraw();
 }

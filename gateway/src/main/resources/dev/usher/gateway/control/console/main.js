@@ -2,6 +2,7 @@
 import { can, readSession, session } from './api.js';
 import { frame } from './frame.js';
 import { listenForKeys } from './keys.js';
+import { finishLinkLogin, readLinkOffer } from './link-login.js';
 import { render } from './lit.js';
 import { startLiveUpdates } from './live-updates.js';
 import { attach, page, reload, showLocation } from './page.js';
@@ -77,8 +78,8 @@ function draw() {
   document.title = `${session.user ? page.view.title : 'Log in'} – Usher`;
   const loginAppears = !session.user && !document.querySelector('main.login');
   renderKeepingScrollPosition(session.user ? frame() : loginPage(email, sessionProblem, onLogin));
-  if (loginAppears) document.querySelector('[autofocus]').focus();
-  if (loginAppears) readSingleSignOnOffer().then(draw);
+  if (loginAppears) document.querySelector('[autofocus]')?.focus();
+  if (loginAppears) Promise.all([readSingleSignOnOffer(), readLinkOffer()]).then(draw);
   document.querySelector('dialog:not([open])')?.showModal();
 }
 
@@ -106,6 +107,6 @@ async function resumeSession() {
 attach({ draw, createView, closeOverlays });
 listenForKeys();
 addEventListener('focus', () => email && !session.user && resumeSession());
-finishSingleSignOn().then(() =>
+Promise.all([finishSingleSignOn(), finishLinkLogin()]).then(() =>
   singleSignOn.commandUrl ? render(commandLoginPage(), document.body) : resumeSession(),
 );

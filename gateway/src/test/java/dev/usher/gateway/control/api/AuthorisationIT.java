@@ -30,6 +30,8 @@ class AuthorisationIT {
             Map.entry("GET /sessions/oidc", ANONYMOUS),
             Map.entry("POST /sessions/oidc/start", ANONYMOUS),
             Map.entry("POST /sessions/oidc/finish", ANONYMOUS),
+            Map.entry("GET /sessions/link", ANONYMOUS),
+            Map.entry("POST /sessions/link", ANONYMOUS),
             Map.entry("GET /sessions/current", ANY_USER),
             Map.entry("DELETE /sessions/current", ANY_USER),
             Map.entry("POST /sessions/end", "CLUSTER_UPDATE"),

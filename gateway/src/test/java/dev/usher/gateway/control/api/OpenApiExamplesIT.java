@@ -35,6 +35,8 @@ class OpenApiExamplesIT {
             "login",
             "getSession",
             "logout",
+            "getLinkOffer",
+            "loginByLink",
             "getOidc",
             "startOidcLogin",
             "finishOidcLogin",
@@ -154,9 +156,11 @@ class OpenApiExamplesIT {
     }
 
     /// The response must have the first success status in the document, and its schema. Only
-    /// `newEnrolmentKey` and single sign-on fail, as there is no control channel and no provider.
+    /// `newEnrolmentKey`, single sign-on and the link fail, as there is no control channel, provider or link.
     private void check(String id, JsonObject call, HttpResponse<String> response) {
-        var expected = call.getJsonObject("responses").fieldNames().iterator().next();
+        var expected = id.equals("loginByLink")
+                ? "401"
+                : call.getJsonObject("responses").fieldNames().iterator().next();
         var status = id.equals("newEnrolmentKey") || id.endsWith("OidcLogin") ? "409" : expected;
         assertThat(Integer.toString(response.statusCode()))
                 .as("%s: %s", id, response.body())

@@ -172,6 +172,7 @@ final class BusyGateway implements AutoCloseable {
         run("get director west-1", results);
         run("get devices --search fw-1", results);
         run("get status", results);
+        run("console", results);
         run("get listeners syslog", results);
         run("spool status FILE", results);
         run("wait director west-1 --for connected", results);

@@ -17,6 +17,9 @@ public record ApiCaller(
 
     public static final String BEARER = "Bearer ";
 
+    /// The `ip` of a caller by the local socket.
+    public static final String LOCAL_SOCKET = "local";
+
     /// With TLS the prefix `__Host-` keeps other hosts and plain HTTP from setting the cookie.
     public static String cookieName(boolean encrypted) {
         return encrypted ? "__Host-usher_session" : "usher_session";

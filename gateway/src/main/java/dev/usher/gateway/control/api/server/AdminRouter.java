@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Maps the paths of the management API, console, health endpoints and metrics to their handlers.
 final class AdminRouter {
@@ -55,6 +56,21 @@ final class AdminRouter {
                 ApiOperationTable.all(vertx, dependencies),
                 new ApiCallerAuthenticator(dependencies.authentication(), connections));
         routes.router.routeWithRegex(ConsoleFileHandler.PATHS).handler(onlyGet(new ConsoleFileHandler()));
+        return routes.withFallbacks();
+    }
+
+    /// Routes of the local socket: the management API, and the socket's `own` operations.
+    static Router local(
+            Vertx vertx,
+            AdminApiDependencies dependencies,
+            AdminConnectionLimiter connections,
+            List<ApiOperation> own) {
+        var routes = new AdminRouter(vertx, dependencies);
+        routes.router.route().handler(AdminRouter::rejectDotSegments);
+        routes.addApi(
+                Stream.concat(ApiOperationTable.all(vertx, dependencies).stream(), own.stream())
+                        .toList(),
+                new ApiCallerAuthenticator(dependencies.authentication(), connections));
         return routes.withFallbacks();
     }
 

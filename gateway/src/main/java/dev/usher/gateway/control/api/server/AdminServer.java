@@ -141,7 +141,7 @@ public final class AdminServer {
     }
 
     /// Rejects targets that cannot be decoded: Vert.x would log a stack trace for each. HTTP/2's CONNECT has none.
-    private static void route(HttpServerRequest request, Router router) {
+    static void route(HttpServerRequest request, Router router) {
         int hosts = request.headers().getAll("Host").size();
         if (hosts > 1) {
             rejectMalformed(request, "Host: given " + hosts + " times (expected: once)");

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/// Authenticates API callers by API token or session cookie, and rejects changes that a page of another
+/// Authenticates API callers by API token, session or the local socket, and rejects changes that a page of another
 /// site may have caused.
 final class ApiCallerAuthenticator {
 
@@ -60,10 +60,18 @@ final class ApiCallerAuthenticator {
 
     private Future<ApiCaller> identify(RoutingContext context) {
         var request = context.request();
+        var local = authentication.logins().local();
+        if (RequestOriginResolver.isLocal(request)) {
+            var owner = local.user()
+                    .orElseThrow(() ->
+                            unauthorized("token_missing", "The gateway has users (expected: usher login).", CHALLENGE));
+            return Future.succeededFuture(caller(request, owner, null));
+        }
+        boolean idle = "true".equals(request.getHeader("X-Usher-Idle"));
         var authorization = request.getHeader("Authorization");
         var cookie = request.getCookie(ApiCaller.cookieName(RequestOriginResolver.isEncrypted(request)));
         if (authorization == null && cookie != null) {
-            var lookup = "true".equals(request.getHeader("X-Usher-Idle"))
+            var lookup = idle
                     ? authentication.logins().findWithoutRenewal(cookie.getValue())
                     : authentication.logins().findAndRenew(cookie.getValue());
             return Future.fromCompletionStage(lookup, context.vertx().getOrCreateContext())
@@ -73,7 +81,12 @@ final class ApiCallerAuthenticator {
         if (authorization == null || !authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             throw unauthorized("token_missing", "Send an API token as \"Authorization: Bearer <token>\".", CHALLENGE);
         }
-        var user = authentication.apiTokens().find(ApiCaller.bearerToken(authorization));
+        var token = ApiCaller.bearerToken(authorization);
+        var byLink = local.findSession(token, !idle).orElse(null);
+        if (byLink != null) {
+            return Future.succeededFuture(caller(request, byLink.user(), byLink));
+        }
+        var user = authentication.apiTokens().find(token);
         if (user.isEmpty()) {
             throw unauthorized(
                     "token_unknown", "No such API token is configured.", CHALLENGE + ", error=\"invalid_token\"");

@@ -25,6 +25,7 @@ import dev.usher.gateway.control.api.resource.maintenance.RebalanceApiHandler;
 import dev.usher.gateway.control.api.resource.maintenance.RolloutApiHandlers;
 import dev.usher.gateway.control.api.resource.session.EndSessionsApiHandler;
 import dev.usher.gateway.control.api.resource.session.EventStreamApiHandler;
+import dev.usher.gateway.control.api.resource.session.LinkApiHandlers;
 import dev.usher.gateway.control.api.resource.session.LoginApiHandlers;
 import dev.usher.gateway.control.api.resource.session.OidcApiHandlers;
 import dev.usher.gateway.control.authentication.OidcLogins;
@@ -47,6 +48,7 @@ final class ApiOperationTable {
         var operations = new ArrayList<>(new LoginApiHandlers(vertx, authentication.logins()).operations());
         operations.addAll(new OidcApiHandlers(vertx, new OidcLogins(authentication.logins(), dependencies.ticker()))
                 .operations());
+        operations.addAll(new LinkApiHandlers(authentication.logins()).operations());
         operations.add(new EndSessionsApiHandler(vertx, dependencies).operation());
         operations.add(new StatusApiHandler(vertx, reader, dependencies).operation());
         operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));

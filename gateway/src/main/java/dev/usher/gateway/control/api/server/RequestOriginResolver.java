@@ -1,8 +1,10 @@
 package dev.usher.gateway.control.api.server;
 
+import dev.usher.gateway.control.api.operation.ApiCaller;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
+import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +16,24 @@ import org.jspecify.annotations.Nullable;
 /// @param trustedProxies addresses whose `X-Forwarded-For` is trusted
 record RequestOriginResolver(IpAllowList trustedProxies) {
 
+    /// Marks the connections of the local socket.
+    static final AttributeKey<Boolean> LOCAL = AttributeKey.valueOf("usher.local");
+
     private static final int HOPS_MAX = 32;
 
     /// The nearest address that is not a trusted proxy. Addresses before it in `X-Forwarded-For` may be
     /// forged and are ignored; an invalid one ends the search.
     String sourceAddress(HttpServerRequest request) {
+        if (isLocal(request)) {
+            return ApiCaller.LOCAL_SOCKET;
+        }
         var peer = request.remoteAddress().hostAddress();
         return sourceAddress(peer == null ? "" : peer, request.headers().getAll("X-Forwarded-For"));
+    }
+
+    /// Whether the request came by the local socket.
+    static boolean isLocal(HttpServerRequest request) {
+        return AdminConnectionLimiter.channel(request.connection()).hasAttr(LOCAL);
     }
 
     /// Not `isSSL` of a routed request: with HTTP/2 that follows the `:scheme` which the client sends.
@@ -51,6 +64,9 @@ record RequestOriginResolver(IpAllowList trustedProxies) {
     }
 
     private boolean isBehindProxy(HttpServerRequest request) {
+        if (isLocal(request)) {
+            return false;
+        }
         var peer = parse(String.valueOf(request.remoteAddress().hostAddress()));
         return peer != null && trustedProxies.contains(peer);
     }

@@ -1,6 +1,7 @@
 // The activity log: of everything, or as the fourth tab of a cluster.
 import { get, withQuery } from '../api.js';
 import { clock, date, isToday } from '../format.js';
+import { downloadInLinkSession } from '../link-login.js';
 import { html, nothing } from '../lit.js';
 import { query, urlWith } from '../page.js';
 import { activityDescription } from '../parts/activity-description.js';
@@ -43,7 +44,7 @@ export function activity(name) {
   const exportLink = (format, label) => {
     const chosen = Object.fromEntries(filters.map((filter) => [filter, query()[filter]?.trim()]));
     const url = withQuery('/api/v1/activity/export', { ...chosen, ...list.fixed, format });
-    return html`<a class="button quiet" download href=${url}>Export ${label}</a>`;
+    return html`<a class="button quiet" download href=${url} @click=${downloadInLinkSession}>Export ${label}</a>`;
   };
   const log = (result) => html`
     <div class="filters" role="search">

@@ -1,5 +1,6 @@
 // The login form.
 import { logIn } from '../api.js';
+import { linkLogin } from '../link-login.js';
 import { html, nothing } from '../lit.js';
 import { query } from '../page.js';
 import { singleSignOn, startSingleSignOn } from '../single-sign-on.js';
@@ -13,6 +14,13 @@ const providerLogin = () => html`
   <form class="stack" @submit=${onSubmit(providerForm, startSingleSignOn)}>
     ${otherErrors(providerForm)} ${submitButton(providerForm, 'Use single sign-on', '')}
   </form>
+`;
+
+const linkAdvice = () => html`
+  ${linkLogin.problem ? notice('bad', linkLogin.problem) : nothing}
+  <p>
+    For a link that logs you in, run <code>usher console</code> on the gateway's machine, as the user who started it.
+  </p>
 `;
 
 /** Asks first, as any program on the browser's machine could be the one that waits. */
@@ -43,20 +51,29 @@ export function loginPage(previousEmail, problem, onLogin) {
       ${problem ? notice('warn', `${problem} Trying again.`) : nothing}
       ${previousEmail ? html`<p>Your session has ended. Log in to go on where you were.</p>` : nothing}
       ${singleSignOn.problem ? notice('bad', singleSignOn.problem) : nothing}
-      <form class="stack" novalidate @submit=${submit}>
-        ${field(form, '/email', 'E-mail', { type: 'email', autocomplete: 'username', autofocus: !known })}
-        ${field(form, '/password', 'Password', {
-          type: 'password',
-          autocomplete: 'current-password',
-          autofocus: known,
-        })}
-        ${otherErrors(form)} ${submitButton(form, 'Log in')}
-      </form>
-      ${singleSignOn.enabled ? providerLogin() : nothing}
-      <p class="hint">
-        A new gateway prints its first password when it starts. Whoever runs it can set another one with
-        <code>usher password</code>.
-      </p>
+      ${linkLogin.passwords || !linkLogin.enabled ? passwordLogin(submit, known) : nothing}
+      ${linkLogin.enabled ? linkAdvice() : nothing}
     </main>
   `;
 }
+
+/**
+ * @param {(event: SubmitEvent) => void} submit
+ * @param {string | undefined} known the e-mail address to fill in
+ */
+const passwordLogin = (submit, known) => html`
+  <form class="stack" novalidate @submit=${submit}>
+    ${field(form, '/email', 'E-mail', { type: 'email', autocomplete: 'username', autofocus: !known })}
+    ${field(form, '/password', 'Password', {
+      type: 'password',
+      autocomplete: 'current-password',
+      autofocus: known,
+    })}
+    ${otherErrors(form)} ${submitButton(form, 'Log in')}
+  </form>
+  ${singleSignOn.enabled ? providerLogin() : nothing}
+  <p class="hint">
+    A new gateway prints its first password when it starts. Whoever runs it can set another one with
+    <code>usher password</code>.
+  </p>
+`;

@@ -12,7 +12,6 @@ import dev.usher.gateway.control.authentication.LoginSession;
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.vertx.core.Vertx;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -38,17 +37,23 @@ public record EventStreamApiHandler(Vertx vertx, EventBroadcaster events, Authen
     /// Authenticates the subscriber again while the stream is open. This does not renew its login session,
     /// which would otherwise never end.
     private Supplier<CompletableFuture<Optional<ApiUser>>> reauthentication(ApiRequest request) {
-        if (request.caller().session() != null) {
+        var local = authentication.logins().local();
+        if (request.caller().ip().equals(ApiCaller.LOCAL_SOCKET)) {
+            return () -> CompletableFuture.completedFuture(local.user());
+        }
+        var authorization = request.headers().get("Authorization");
+        if (authorization == null) {
             var cookie = cookie(request);
             return () -> authentication
                     .logins()
                     .findWithoutRenewal(cookie)
                     .thenApply(found -> found.map(LoginSession::user));
         }
-        var token =
-                ApiCaller.bearerToken(Objects.requireNonNull(request.headers().get("Authorization")));
-        return () ->
-                CompletableFuture.completedFuture(authentication.apiTokens().find(token));
+        var token = ApiCaller.bearerToken(authorization);
+        return () -> CompletableFuture.completedFuture(authentication
+                .apiTokens()
+                .find(token)
+                .or(() -> local.findSession(token, /* renew= */ false).map(LoginSession::user)));
     }
 
     private static String cookie(ApiRequest request) {

@@ -1,0 +1,34 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.OwnGateway;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses among the gateways that take this user's commands without a login.
+final class OwnGatewayChoice {
+
+    private OwnGatewayChoice() {}
+
+    /// Null if there is none. With several, it lists them and reports wrong usage.
+    ///
+    /// @param url the admin address that it must have; empty for any
+    static @Nullable AdminApiClient client(BaseCommand command, String url) throws IOException {
+        var found = url.isEmpty() ? OwnGateway.findAll() : OwnGateway.findAt(url);
+        if (found.isEmpty()) {
+            return null;
+        }
+        if (found.size() > 1) {
+            command.note("You run " + found.size() + " gateways on this machine. Which one?");
+            found.forEach(each ->
+                    command.note((each.url().isEmpty() ? "" : "  --url " + each.url()) + "  " + each.description()));
+            throw command.wrongUsage("--url: " + (url.isEmpty() ? "missing" : url)
+                    + " (expected: the address of exactly one of these, here or in USHER_ADMIN_URL)");
+        }
+        var gateway = found.getFirst();
+        if (gateway.url().isEmpty()) {
+            throw new IOException(gateway.description() + " (expected: a gateway that answers)");
+        }
+        return AdminApiClient.of(gateway);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.usher.gateway.app.client;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/// A gateway that this user runs on this machine, and that takes commands by its [LocalSocket]. *Immutable.*
+///
+/// @param url its admin address; empty if it does not answer
+/// @param description for people who must choose one
+public record OwnGateway(LocalSocket socket, String url, String description) {
+
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+    /// One that hangs is included, or a command that is meant for it would go to another. Blocks.
+    public static List<OwnGateway> findAll() {
+        return LocalSocket.findAll().stream()
+                .filter(LocalSocket::isListening)
+                .map(OwnGateway::identify)
+                .sorted(Comparator.comparing(OwnGateway::url))
+                .toList();
+    }
+
+    /// Those with this admin address. Blocks.
+    public static List<OwnGateway> findAt(String url) {
+        return findAll().stream()
+                .filter(gateway -> withoutLocalhost(gateway.url).equals(withoutLocalhost(url)))
+                .toList();
+    }
+
+    private static String withoutLocalhost(String url) {
+        return url.replace("//localhost:", "//127.0.0.1:");
+    }
+
+    private static OwnGateway identify(LocalSocket socket) {
+        try {
+            var request = HttpRequest.newBuilder(URI.create("http://localhost/api/v1/local"))
+                    .build();
+            var identity =
+                    new JsonObject(socket.send(request, "", ANSWER_TIMEOUT).body());
+            return new OwnGateway(
+                    socket,
+                    identity.getString("url", ""),
+                    identity.getString("description", socket.path().toString()));
+        } catch (IOException | DecodeException problem) {
+            return new OwnGateway(socket, "", socket.path() + ": " + problem.getMessage());
+        }
+    }
+
+    /// This one, or after a restart or takeover its successor. Blocks.
+    OwnGateway current() throws ConnectException {
+        var running = socket.isListening() ? List.of(this) : findAt(url);
+        if (running.size() != 1) {
+            throw new ConnectException();
+        }
+        return running.getFirst();
+    }
+}
