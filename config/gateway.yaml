@@ -571,7 +571,7 @@ clusters:
     # checked service, the checks use it too; a tcp check then includes the TLS handshake.
     health:
       # http (status 2xx or 3xx is healthy, by HTTP/1.1), tcp (accepting a connection is) or grpc (SERVING from
-      # grpc.health.v1.Health/Check is). Default: http.
+      # grpc.health.v1.Health/Check is). With none, only failures of traffic take a Director out. Default: http.
       check: http
       # The service whose port is checked. Default: http.
       service: http

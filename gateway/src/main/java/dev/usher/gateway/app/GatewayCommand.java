@@ -1,6 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
@@ -13,14 +14,19 @@ import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
+import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +83,8 @@ final class GatewayCommand extends BaseCommand {
         return Files.exists(word) || word.toString().matches(".*\\.ya?ml");
     }
 
-    /// The file and the `data_dir` beside it are in a temporary folder, so that nothing is left behind.
+    /// The file and the `data_dir` beside it are in a temporary folder, so that nothing is left behind. With
+    /// `--spool`, that folder is the `data_dir`, by which the next start or the printed file is the spool's owner.
     private int runFromFlags() throws IOException {
         String yaml;
         try {
@@ -85,16 +92,14 @@ final class GatewayCommand extends BaseCommand {
         } catch (IllegalArgumentException problem) {
             throw wrongUsage(String.valueOf(problem.getMessage()));
         }
-        if (flags.checksUdpPortByTcp()) {
-            err().println("warning: health checks connect by TCP; for Directors with only UDP at the port of --to,"
-                    + " give --health-port");
-        }
         if (flags.print) {
+            flags.notes().forEach(note -> err().println("note: " + note));
             out().print(yaml);
             out().flush();
             return 0;
         }
-        try (var folder = TemporaryFolder.create("usher-")) {
+        try (var _ = flags.spool == null ? null : lock(flags.spool);
+                var folder = TemporaryFolder.create("usher-")) {
             return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
         } catch (ConfigException problem) {
             throw wrongUsage(GatewayFlags.describe(problem));
@@ -103,12 +108,40 @@ final class GatewayCommand extends BaseCommand {
         }
     }
 
+    /// Two gateways with the same name and `data_dir` would share a spool, as during a takeover.
+    private FileChannel lock(Path spool) throws IOException {
+        FileChannel channel;
+        try {
+            channel = FileChannel.open(
+                    Files.createDirectories(spool).resolve("usher.lock"),
+                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (IOException _) {
+            throw wrongUsage("--spool: " + spool + " (expected: a folder in which this user can write)");
+        }
+        // A gateway that runs the printed file takes no lock.
+        if (channel.tryLock() == null || new CommandSocketClient(spool.resolve("usher.sock")).exists()) {
+            channel.close();
+            throw wrongUsage("--spool: " + spool + " (expected: a folder that no running gateway uses)");
+        }
+        return channel;
+    }
+
+    private GatewayConfiguration load(Path file) {
+        var loaded = GatewayConfiguration.loadToRun(file);
+        var warnings = loaded.warnings().stream().filter(each -> givenFile != null || !GatewayFlags.isNoted(each));
+        return withWarnings(new LoadedConfig<>(loaded.value(), warnings.toList()));
+    }
+
     private int run(Path file, Runnable afterStop) throws IOException {
         var sighup = SighupHandler.install();
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
-        var configuration = withWarnings(GatewayConfiguration.loadToRun(file));
+        var configuration = load(file);
         LoggingSetup.install(configuration.log().format());
+        flags.notes()
+                .forEach(
+                        note -> System.getLogger(GatewayCommand.class.getName()).log(System.Logger.Level.INFO, note));
         MemoryBudget.ofThisProcess()
                 .checkEventLoops(file, configuration.gateway().eventLoops());
         if (configuration.gateway().warmUp() && isWarmUpAllowed()) {

@@ -2,6 +2,8 @@ package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.JsonToYaml;
 import dev.usher.gateway.app.cli.TypedArguments;
@@ -13,7 +15,9 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,27 +33,20 @@ final class GatewayFlags {
     private static final ClusterName POOL = new ClusterName("collectors");
 
     /// The flag behind each part of a key path.
-    private static final Map<String, String> FLAGS = Map.of(
-            "admin.address",
-            "--admin",
-            "listeners[0].address",
-            "--listen",
-            "cert_file",
-            "--tls-certificate",
-            "key_file",
-            "--tls-key",
-            "client_ca_file",
-            "--tls-client-ca",
-            "tls.ca",
-            "--to-ca",
-            "sources",
-            "--allow",
-            "health.path",
-            "--health-path",
-            "health.check",
-            "--health-check",
-            "services.health",
-            "--health-port");
+    private static final Map<String, String> FLAGS = Map.ofEntries(
+            Map.entry("admin.address", "--admin"),
+            Map.entry("listeners[0].address", "--listen"),
+            Map.entry("cert_file", "--tls-certificate"),
+            Map.entry("key_file", "--tls-key"),
+            Map.entry("client_ca_file", "--tls-client-ca"),
+            Map.entry("tls.ca", "--to-ca"),
+            Map.entry("sources", "--allow"),
+            Map.entry("health.path", "--health-path"),
+            Map.entry("health.check", "--health-check"),
+            Map.entry("services.health", "--health-port"),
+            Map.entry("discover", "--discover"),
+            Map.entry("timeouts.response", "--response-timeout"),
+            Map.entry("data_dir", "--spool"));
 
     enum Protocol {
         HTTP,
@@ -79,6 +76,13 @@ final class GatewayFlags {
             description =
                     "Without FILE: the Directors, 1 to " + PoolKeys.SIZE_MAX + "; also as http:// or https:// URLs.")
     private List<String> directors = new ArrayList<>();
+
+    @Option(
+            names = "--discover",
+            paramLabel = "NAME",
+            description = "In place of --to: finds the Directors in DNS, by the addresses of NAME:PORT, or by the SRV"
+                    + " records of a name that begins with _.")
+    private @Nullable String discover;
 
     @Option(
             names = "--protocol",
@@ -122,7 +126,10 @@ final class GatewayFlags {
     @Option(names = "--to-ca", paramLabel = "FILE", description = "The same, and trusts only this authority.")
     private @Nullable Path directorAuthority;
 
-    @Option(names = "--health-check", paramLabel = "KIND", description = "tcp (default), http or grpc.")
+    @Option(
+            names = "--health-check",
+            paramLabel = "KIND",
+            description = "tcp (default), http, grpc, or none for collectors with only UDP.")
     private @Nullable String healthCheck;
 
     @Option(names = "--health-path", paramLabel = "PATH", description = "Checks by an HTTP request for this path.")
@@ -135,9 +142,22 @@ final class GatewayFlags {
     private @Nullable Integer healthPort;
 
     @Option(
+            names = "--spool",
+            paramLabel = "DIR",
+            description = "With syslog, udp or flow: keeps up to 1GiB in this folder while no Director takes it.")
+    @Nullable
+    Path spool;
+
+    @Option(
+            names = "--response-timeout",
+            paramLabel = "TIME",
+            description = "With http or grpc: how long a Director may take to begin its response. Default: 60s.")
+    private @Nullable Duration responseTimeout;
+
+    @Option(
             names = "--admin",
             paramLabel = "ADDRESS",
-            description = "Serves /metrics and /readyz. Default: 127.0.0.1:8480.")
+            description = "Serves the console, /metrics and /readyz. Default: 127.0.0.1:8480.")
     private @Nullable String admin;
 
     @Option(names = "--print", description = "Prints the file that these flags stand for, and starts nothing.")
@@ -152,7 +172,8 @@ final class GatewayFlags {
                 "version",
                 1,
                 "gateway",
-                JsonObject.of("shutdown", JsonObject.of("ready_delay", "0s")),
+                withoutNulls(
+                        JsonObject.of("data_dir", absolute(spool), "shutdown", JsonObject.of("ready_delay", "0s"))),
                 "admin",
                 admin == null ? null : JsonObject.of("address", admin),
                 "listeners",
@@ -180,9 +201,30 @@ final class GatewayFlags {
         return problem.replace("admin.address", "--admin").replace("listeners[0].address", "--listen");
     }
 
-    /// Whether the health checks connect to a port at which the Directors may take only datagrams.
-    boolean checksUdpPortByTcp() {
-        return sendsDatagrams() && healthPort == null;
+    /// What the log says of these flags at the start.
+    List<String> notes() {
+        var notes = new ArrayList<String>();
+        if (sendsDatagrams() && healthPort == null && healthCheck == null && healthPath == null) {
+            notes.add("health checks connect by TCP; for Directors with only UDP, give --health-check none");
+        }
+        if (sendsDatagrams() && checksNothing()) {
+            notes.add(
+                    "a closed UDP port takes a Director out; to notice a dead machine too, use --health-port instead");
+        }
+        if (protocol == Protocol.FLOW) {
+            notes.add(
+                    "Directors see this gateway's address for all exporters; source_address in a file keeps them apart");
+        }
+        return notes;
+    }
+
+    /// Whether [#notes] has this warning about the equivalent file, which no flag could avoid.
+    static boolean isNoted(ConfigMistake warning) {
+        return warning.path().equals("listeners[0].flow");
+    }
+
+    private boolean checksNothing() {
+        return healthCheck != null && TypedText.keyword(healthCheck).equals("none");
     }
 
     private boolean sendsDatagrams() {
@@ -204,8 +246,23 @@ final class GatewayFlags {
     }
 
     private void checkCombination() {
-        if (listen == null || directors.isEmpty()) {
-            throw new IllegalArgumentException("missing: FILE, or both --listen and --to");
+        if (listen == null || (directors.isEmpty() && discover == null)) {
+            throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
+        }
+        if (discover != null && !directors.isEmpty()) {
+            throw new IllegalArgumentException("--discover: " + discover + " with --to (expected: only one of them)");
+        }
+        if (spool != null && !isUdp() && protocol != Protocol.SYSLOG) {
+            throw new IllegalArgumentException(
+                    "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
+        }
+        if (responseTimeout != null && protocol != Protocol.HTTP && protocol != Protocol.GRPC) {
+            throw new IllegalArgumentException(
+                    "--protocol: " + service() + " (expected: http or grpc with --response-timeout)");
+        }
+        if (checksNothing() && (healthPath != null || healthPort != null)) {
+            throw new IllegalArgumentException(
+                    "--health-check: none (expected: another check with --health-path or --health-port)");
         }
         if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
             throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
@@ -223,8 +280,8 @@ final class GatewayFlags {
     private static String flagOf(String path) {
         return FLAGS.entrySet().stream()
                 .filter(flag -> path.contains(flag.getKey()))
+                .max(Comparator.comparingInt(flag -> flag.getKey().length()))
                 .map(Map.Entry::getValue)
-                .findAny()
                 .orElse(path.contains("directors") ? "--to" : path);
     }
 
@@ -244,6 +301,12 @@ final class GatewayFlags {
                         });
         if (directorProtocol == DirectorProtocol.TCP) {
             listener.put("director_protocol", "tcp");
+        }
+        if (spool != null) {
+            listener.put("spool", JsonObject.of("size", "1GiB"));
+        }
+        if (responseTimeout != null) {
+            listener.put("timeouts", JsonObject.of("response", DurationAndSizeFormat.format(responseTimeout)));
         }
         if (listensWithTls()) {
             var files = JsonObject.of("cert_file", absolute(certificate), "key_file", absolute(key));
@@ -269,6 +332,10 @@ final class GatewayFlags {
                         "health",
                         withoutNulls(JsonObject.of(
                                 "check", check, "path", healthPath, "service", healthPort == null ? null : "health")));
+        if (discover != null) {
+            pool.remove("directors");
+            pool.put("discover", discovery(TypedText.strip(discover)));
+        }
         if (sources != null) {
             pool.put("access", JsonObject.of("restriction", JsonObject.of("enabled", true, "sources", sources)));
         }
@@ -278,6 +345,22 @@ final class GatewayFlags {
             pool.put("services", JsonObject.of(service(), JsonObject.of("tls", tls)));
         }
         return pool;
+    }
+
+    private JsonObject discovery(String name) {
+        var ports = withoutNulls(JsonObject.of("health", healthPort));
+        if (name.startsWith("_")) {
+            return withoutNulls(
+                    JsonObject.of("srv", name, "service", service(), "services", ports.isEmpty() ? null : ports));
+        }
+        try {
+            var address = DirectorAddress.parseHostAndPort(name);
+            return JsonObject.of("dns", address.host(), "services", ports.put(service(), address.port()));
+        } catch (IllegalArgumentException problem) {
+            throw new IllegalArgumentException(
+                    "--discover: " + name + " (expected: NAME:PORT, or an SRV name such as _otlp._tcp.example.com)",
+                    problem);
+        }
     }
 
     /// The short form has no place for a second port.

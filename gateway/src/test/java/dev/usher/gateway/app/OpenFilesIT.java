@@ -57,7 +57,7 @@ class OpenFilesIT {
     @Test
     void theExcessIsRefusedAndTheRestIsServed() throws IOException {
         var gateway = start(SYSLOG);
-        assertThat(gateway.output()).contains("need 20000 open files, but ulimit -n (1024)");
+        assertThat(gateway.output()).contains("ulimit -n (1024) leaves room for");
 
         var devices = connect(DEVICES);
 

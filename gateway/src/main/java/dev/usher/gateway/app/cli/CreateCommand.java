@@ -138,7 +138,7 @@ final class CreateCommand {
         @Option(
                 names = "--health-check",
                 paramLabel = "KIND",
-                description = "http (default), tcp (default of a pool) or grpc.")
+                description = "http (default), tcp (default of a pool), grpc or none.")
         private @Nullable String healthCheck;
 
         @Option(names = "--health-path", paramLabel = "PATH", description = "For an http check. Default: /health.")

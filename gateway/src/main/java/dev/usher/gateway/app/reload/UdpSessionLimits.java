@@ -35,7 +35,9 @@ final class UdpSessionLimits {
 
     private static ListenerSettings lower(ListenerSettings listener, int sessions) {
         LOG.log(
-                System.Logger.Level.WARNING,
+                listener.limits().connections() == ListenerLimits.CONNECTIONS_DEFAULT
+                        ? System.Logger.Level.INFO
+                        : System.Logger.Level.WARNING,
                 "listener {0}: limits.sessions is lowered to {1}, its share of the open files (ulimit -n)",
                 listener.name(),
                 Integer.toString(sessions));

@@ -150,7 +150,7 @@ record SidecarConfigurations(
         var health = policies.health();
         var check = switch (policies.sidecarCheck()) {
             case HTTP -> ProbeConfiguration.Check.HTTP;
-            case TCP -> ProbeConfiguration.Check.TCP;
+            case TCP, NONE -> ProbeConfiguration.Check.TCP;
             case GRPC -> ProbeConfiguration.Check.GRPC;
         };
         return ProbeConfiguration.newBuilder()

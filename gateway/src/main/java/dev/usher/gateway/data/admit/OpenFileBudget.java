@@ -2,6 +2,7 @@ package dev.usher.gateway.data.admit;
 
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
@@ -110,13 +111,25 @@ public final class OpenFileBudget {
                 LOG.log(Level.WARNING, "listener {0}: {1}{2}", listener.name, ProcessFiles.shortage(), suppressed));
     }
 
-    /// Logs a warning if the files run out before `listeners` reach their own limits.
+    /// Logs a warning if the files run out before `listeners` reach their own limits. Default limits only get a
+    /// remark, as they exceed the usual `ulimit -n`.
     public void warnIfExceededBy(Collection<ListenerContext> listeners) {
         long needed = listeners.stream()
                 .mapToLong(
                         each -> (long) filesOf(each) * each.settings().limits().connections())
                 .sum();
-        if (needed > capacity()) {
+        if (needed <= capacity()) {
+            return;
+        }
+        if (listeners.stream()
+                .allMatch(each -> each.settings().limits().connections() == ListenerLimits.CONNECTIONS_DEFAULT)) {
+            LOG.log(
+                    Level.INFO,
+                    "ulimit -n ({0}) leaves room for {1} connections at a time",
+                    Long.toString(ProcessFiles.limit()),
+                    Long.toString(capacity()
+                            / listeners.stream().mapToInt(this::filesOf).max().orElseThrow()));
+        } else {
             LOG.log(
                     Level.WARNING,
                     "the limits of the listeners need {0} open files, but ulimit -n ({1}) leaves them {2}, and further"

@@ -13,7 +13,7 @@ public sealed interface Receipt {
     /// The shortest time for which a datagram is in doubt.
     Duration DOUBT_MIN = Duration.ofSeconds(3);
 
-    /// A Director that hangs passes a `tcp` check, so nothing shows when it stopped reading.
+    /// A Director that hangs passes the checks `tcp` and `none`, so nothing shows when it stopped reading.
     Duration DOUBT_MIN_WITH_TCP_CHECK = Duration.ofMinutes(1);
 
     /// How long a healthy Director gets to read its last messages when it leaves the rotation.
@@ -54,7 +54,10 @@ public sealed interface Receipt {
             case ByClose(var confirmTimeout) -> confirmTimeout;
             case ByHealthyTime _ -> {
                 var byChecks = health.interval().plus(health.timeout()).multipliedBy(health.unhealthyAfter() + 1L);
-                var least = health.check() == HealthSettings.CheckKind.TCP ? DOUBT_MIN_WITH_TCP_CHECK : DOUBT_MIN;
+                var least = switch (health.check()) {
+                    case HTTP, GRPC -> DOUBT_MIN;
+                    case TCP, NONE -> DOUBT_MIN_WITH_TCP_CHECK;
+                };
                 yield byChecks.compareTo(least) > 0 ? byChecks : least;
             }
         };

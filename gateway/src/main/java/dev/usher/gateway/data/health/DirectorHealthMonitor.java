@@ -191,6 +191,9 @@ final class DirectorHealthMonitor implements ProbeListener {
     }
 
     private static String reason(ProbeResult result, HealthCheckTargetAndSchedule check) {
+        if (result.ok() && !check.probes()) {
+            return "assumed for " + check.hostAndPort() + ", as health.check is none";
+        }
         var cause = result.cause().name().toLowerCase(Locale.ROOT);
         return result.ok() && result.durationNanos() <= check.timeouts().slow().toNanos()
                 ? cause + " " + check.hostAndPort()

@@ -14,7 +14,9 @@ interface HealthCheckScheduler {
 
     /// Real checks over the network, on virtual threads.
     static HealthCheckScheduler overNetwork(Timers timers, BooleanSupplier keepsConnections) {
-        return (check, listener) -> PeriodicProbe.start(
-                check.target(), check.timeouts(), check.schedule(), timers, listener, keepsConnections);
+        return (check, listener) -> check.probes()
+                ? PeriodicProbe.start(
+                        check.target(), check.timeouts(), check.schedule(), timers, listener, keepsConnections)
+                : HostNameCheck.start(check, timers, listener);
     }
 }

@@ -4,6 +4,7 @@ import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.probe.ProbeIntervalAndThresholds;
 import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.probe.ProbeTimeouts;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Director;
@@ -16,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// Target, timeout and schedule of one Director's health check. *Immutable.*
 ///
 /// @param tls for the checks of single services; those without TLS are absent
+/// @param probes false with `check: none`, where `target` only names the Director
 record HealthCheckTargetAndSchedule(
         ProbeTarget target,
         ProbeTimeouts timeouts,
         ProbeIntervalAndThresholds schedule,
-        Map<ServiceName, HealthCheckTls> tls) {
+        Map<ServiceName, HealthCheckTls> tls,
+        boolean probes) {
 
     /// The check that `cluster` defines for `director`; null when the Director does not have the service to check.
     ///
@@ -43,13 +46,14 @@ record HealthCheckTargetAndSchedule(
         var headers = cluster.service(parameters.service()).headers().ofHealthChecks();
         var target = switch (parameters.check()) {
             case HTTP -> new ProbeTarget.Http(director.address(), port, parameters.path(), ownTls, headers);
-            case TCP -> new ProbeTarget.Tcp(director.address(), port, ownTls);
+            case TCP, NONE -> new ProbeTarget.Tcp(director.address(), port, ownTls);
             case GRPC -> new ProbeTarget.Grpc(director.address(), port, ownTls, headers);
         };
         var schedule = new ProbeIntervalAndThresholds(
                 parameters.interval(), parameters.healthyAfter(), parameters.unhealthyAfter());
         var timeouts = new ProbeTimeouts(parameters.timeout(), parameters.silenceTimeout());
-        return new HealthCheckTargetAndSchedule(target, timeouts, schedule, Map.copyOf(tls));
+        return new HealthCheckTargetAndSchedule(
+                target, timeouts, schedule, Map.copyOf(tls), parameters.check() != HealthSettings.CheckKind.NONE);
     }
 
     /// Whether both check the same host and port, so that a result of one holds for the other.
@@ -59,7 +63,7 @@ record HealthCheckTargetAndSchedule(
 
     /// Whether it checks the port of the service at `address`.
     boolean targets(EndpointHealth.Address address) {
-        return target.port() == address.port() && target.host().equals(address.host());
+        return probes && target.port() == address.port() && target.host().equals(address.host());
     }
 
     /// The check of one service's port, on the same schedule: this one if it checks that port, else whether
@@ -71,7 +75,8 @@ record HealthCheckTargetAndSchedule(
                         new ProbeTarget.Tcp(address.host(), address.port(), tls.get(address.service())),
                         timeouts,
                         schedule,
-                        tls);
+                        tls,
+                        true);
     }
 
     /// The target, as in `10.0.0.11:8080`.

@@ -232,10 +232,11 @@ final class UdpListenerSocket implements ListenerSocket {
         counters.receiveBufferAskedBytes.set(askedBytes);
         counters.receiveBufferGrantedBytes.set(grantedBytes);
         if (grantedBytes < askedBytes) {
+            // Few kernels grant the default.
             LOG.log(
-                    Level.WARNING,
-                    "listener {0}: the kernel granted a receive_buffer of {1} bytes instead of {2}, so bursts may be"
-                            + " dropped; allow more with: sysctl -w {3}={2}",
+                    askedBytes == UdpListenerSettings.RECEIVE_BUFFER_DEFAULT ? Level.INFO : Level.WARNING,
+                    "listener {0}: the kernel granted a receive_buffer of {1} bytes instead of {2}; for larger bursts,"
+                            + " allow more with: sysctl -w {3}={2}",
                     listener.name,
                     Integer.toString(grantedBytes),
                     Integer.toString(askedBytes),

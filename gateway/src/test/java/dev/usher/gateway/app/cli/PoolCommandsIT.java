@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,37 @@ class PoolCommandsIT extends CommandFixture {
         assertThat(run(flags + "udp --to-tls").ok()).contains("director_protocol: tcp", "tls:");
         assertThat(run(flags + "udp --tls-key none").failed(2)).contains("no TLS with datagrams");
         assertThat(run(flags + "flow").failed(2)).contains("--protocol: flow (expected: udp with --director-protocol)");
+    }
+
+    @Test
+    void flagsGiveASpoolDiscoveryATimeoutAndNoCheck() {
+        var flags = "gateway --print --listen :0 ";
+
+        assertThat(run(flags + "--discover a.test:1 --response-timeout 5m").ok())
+                .contains("dns: a.test", "response: \"5m\"");
+        assertThat(run(flags + "--discover _a._tcp.test --health-port 22").ok()).contains("srv: ", "health: 22");
+        assertThat(run(flags + "--to a:1 --protocol flow --health-check none --spool " + folder)
+                        .ok())
+                .contains("check: none", "spool:", folder.toString());
+        Map.of(
+                        "--discover a.test",
+                        "--discover: a.test (expected: NAME:PORT",
+                        "--discover 127.0.0.1:1",
+                        "--discover: ",
+                        "--discover a:1 --to a:1",
+                        "only one of them",
+                        "--discover a:1 --health-port 0",
+                        "--health-port: 0",
+                        "--to a:1 --spool x",
+                        "syslog, udp or flow with --spool",
+                        "--to a:1 --response-timeout 2d",
+                        "--response-timeout: \"2d\"",
+                        "--to a:1 --response-timeout 1s --protocol udp",
+                        "http or grpc with",
+                        "--to a:1 --health-check none --health-port 22",
+                        "--health-check: none")
+                .forEach((more, message) ->
+                        assertThat(run(flags + more).failed(2)).contains(message));
     }
 
     @Test

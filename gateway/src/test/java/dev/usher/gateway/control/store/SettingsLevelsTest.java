@@ -3,6 +3,7 @@ package dev.usher.gateway.control.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -152,5 +153,15 @@ class SettingsLevelsTest {
         assertThat(Objects.requireNonNull(policies.update()).values())
                 .hasToString("{mode=auto, method=immediate, version=1, interval=30s, time_zone=UTC, drain_timeout=1m,"
                         + " health_timeout=5m, soak=30s, canary=0, allow_version_skip=false}");
+    }
+
+    @Test
+    void noHealthCheckIsKeptFromOlderGatewaysAndFromSidecars() {
+        var policies = SampleSettings.parse("""
+                {"health": {"check": "none"}}""");
+        var cluster = ClusterFixtures.settings(new ClusterName("eu-west"), ManagementMode.MANAGED, List.of());
+
+        assertThat(SettingsLevels.needed(cluster.withPolicies(policies))).containsEntry("health.check: none", 5);
+        assertThat(policies.sidecarCheck()).isEqualTo(HealthSettings.CheckKind.TCP);
     }
 }

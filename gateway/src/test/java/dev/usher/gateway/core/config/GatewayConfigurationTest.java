@@ -198,7 +198,7 @@ class GatewayConfigurationTest {
                     port: 8081                | balancing: {hash_load_limit: 50} | 10:34: clusters[0].balancing.hash_load_limit: 50 (expected: 100..1000, or 0 for no limit)
                     port: 8081                | balancing: {hash_on: cookie}   | 10:26: clusters[0].balancing.hash_on: cookie (expected: source, token or header:NAME)
                     port: 8081                | balancing: {panic_threshold: 101} | 10:34: clusters[0].balancing.panic_threshold: 101 (expected: 0..100)
-                    port: 8081                | health: {check: tls}           | 10:21: clusters[0].health.check: tls (expected: http, tcp, grpc)
+                    port: 8081                | health: {check: tls}           | 10:21: clusters[0].health.check: tls (expected: http, tcp, grpc, none)
                     port: 8081                | health: {service: grpc}        | 10:23: clusters[0].health.service: grpc (expected: a service of every Director of cluster local; d1 does not have it)
                     port: 8081                | access: {tokens: {list: [{name: a, digest: usher_secret, expires: unlimited}]}} | 10:48: clusters[0].access.tokens.list[0].digest: (not shown) (expected: sha256: and 64 lower-case hex digits, as `usher token new` prints them)
                     name: d2                  | name: d1                       | 13:16: clusters[0].directors[1].name: d1 (expected: a unique Director name, whatever its case; clusters[0].directors[0] has it already)

@@ -83,10 +83,12 @@ public record ClusterPolicies(
         return new ClusterPolicies(balancing, health, retry, next, update, discover);
     }
 
-    /// Sidecars get no headers, so they only connect where the check needs some.
+    /// Sidecars get no headers, so they only connect where the check needs some. They have no check `none`.
     public HealthSettings.CheckKind sidecarCheck() {
         var service = services.getOrDefault(health.service(), ServiceSettings.DEFAULT);
-        return service.headers().healthChecks() ? HealthSettings.CheckKind.TCP : health.check();
+        return service.headers().healthChecks() || health.check() == HealthSettings.CheckKind.NONE
+                ? HealthSettings.CheckKind.TCP
+                : health.check();
     }
 
     /// Whether the sidecars' health checks use TLS, as requests to the checked service do. With `check: tcp`

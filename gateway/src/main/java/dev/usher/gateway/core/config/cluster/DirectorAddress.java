@@ -49,7 +49,7 @@ public final class DirectorAddress {
     }
 
     /// Parses `host:port` of a server.
-    static HostAndPort parseHostAndPort(String text) {
+    public static HostAndPort parseHostAndPort(String text) {
         var address = HostAndPort.parse(text);
         if (address.port() == 0) {
             throw new IllegalArgumentException("port: 0 (expected: 1..65535)");

@@ -6,6 +6,7 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
 import dev.usher.gateway.core.model.ServiceName;
 import java.time.Duration;
+import java.util.Map;
 
 /// How the gateway checks the health of a cluster's Directors.
 public record HealthSettings(
@@ -25,15 +26,19 @@ public record HealthSettings(
         /// The connection is accepted.
         TCP,
         /// `grpc.health.v1.Health/Check` answers `SERVING`.
-        GRPC
+        GRPC,
+        /// Nothing is sent; only failures of traffic take a Director out.
+        NONE
     }
 
     static final Section<HealthSettings> KEYS = Section.of(
             HealthSettings.class,
             Keys.choice("check", CheckKind.HTTP)
+                    .tagged(new Since(Since.FIRST_RELEASE, Map.of("none", 5)))
                     .doc("With `http`, an HTTP/1.1 request for `path` must get a status 2xx or 3xx. With `tcp`,"
                             + " the Director must accept a connection. With `grpc`, `grpc.health.v1.Health/Check` must"
-                            + " return `SERVING`. In a pool the default is `tcp`, unless `path` is given."),
+                            + " return `SERVING`. With `none`, only failures of traffic take a Director out, and"
+                            + " sidecars check by `tcp`. In a pool the default is `tcp`, unless `path` is given."),
             Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
                     .orElse(new ServiceName("http"))
                     .doc(

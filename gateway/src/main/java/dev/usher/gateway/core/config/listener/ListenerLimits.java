@@ -27,7 +27,10 @@ public record ListenerLimits(
     /// Enough for a token with the other lines of a `CONNECT` request.
     private static final int TCP_HEADER_BYTES = 8 << 10;
 
-    private static final Key<Integer> CONNECTIONS = integer("connections", 10_000, 1, 1_000_000)
+    /// Also that of UDP sessions.
+    public static final int CONNECTIONS_DEFAULT = 10_000;
+
+    private static final Key<Integer> CONNECTIONS = integer("connections", CONNECTIONS_DEFAULT, 1, 1_000_000)
             .doc("How many connections may be open. Further ones are closed as soon as they are accepted.");
     private static final Key<Integer> PER_SOURCE = integer("connections_per_source", 1_000, 1, 1_000_000);
 

@@ -10,6 +10,7 @@ import static dev.usher.foundation.setting.Keys.section;
 import static dev.usher.foundation.setting.Keys.size;
 import static dev.usher.gateway.core.config.listener.ListenerReload.AT_ONCE;
 
+import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
@@ -34,6 +35,8 @@ public record UdpListenerSettings(
         @Nullable SpoolSettings spool)
         implements ListenerProtocol {
 
+    public static final int RECEIVE_BUFFER_DEFAULT = 8 << 20;
+
     private static final int MESSAGE_BYTES_MAX = 64 * 1024;
 
     private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
@@ -57,7 +60,7 @@ public record UdpListenerSettings(
                     .doc("How Directors learn the Device's address: none, proxy_v2 (a header before each datagram),"
                             + " syslog_header (not for flows) or transparent (needs CAP_NET_ADMIN, and sessions)."
                             + " With none, flow collectors mix exporters up."),
-            intSize("receive_buffer", "8MiB", "64KiB", "512MiB")
+            intSize("receive_buffer", DurationAndSizeFormat.format(RECEIVE_BUFFER_DEFAULT), "64KiB", "512MiB")
                     .in("receiveBufferBytes")
                     .doc("The receive buffer that the gateway asks of the kernel for each socket; it has one socket"
                             + " for each event loop. Without `CAP_NET_ADMIN`, the kernel grants at most"
@@ -72,7 +75,7 @@ public record UdpListenerSettings(
     record Limits(int sessions, int sessionsPerSource, int queueSize, DeviceRates rates) {
         static final Section<Limits> KEYS = Section.of(
                 Limits.class,
-                integer("sessions", 10_000, 1, 1_000_000)
+                integer("sessions", ListenerLimits.CONNECTIONS_DEFAULT, 1, 1_000_000)
                         .tagged(AT_ONCE)
                         .doc("How many sessions may be open. Each has a socket, so the gateway uses at most half of its"
                                 + " limit of open files for them. With `director_protocol: tcp` they have none."),

@@ -81,7 +81,7 @@ export const healthSection = (form, more) =>
     'Each gateway checks each Director, and sends requests only to those that pass.',
     html`
       <div class="fields">
-        ${field(form, '/health/check', 'Check', { options: { http: 'HTTP', tcp: 'TCP', grpc: 'gRPC' } })}
+        ${field(form, '/health/check', 'Check', { options: { http: 'HTTP', tcp: 'TCP', grpc: 'gRPC', none: 'None' } })}
         ${field(form, '/health/service', 'Service', { hint: 'Its port is checked' })}
         ${
           form.get('/health/check') === 'http'
