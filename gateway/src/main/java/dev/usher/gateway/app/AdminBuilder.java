@@ -15,6 +15,7 @@ import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.api.server.LocalApiServer;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
+import dev.usher.gateway.control.overview.OverviewWriter;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.GatewayReportWriter;
@@ -127,6 +128,7 @@ final class AdminBuilder {
     private LocalGateway startReports(
             GatewayInfo info, DataPlaneBuilder.Components data, @Nullable SharedStoreHeartbeat heartbeat) {
         var checks = readiness(data);
+        var overview = data.dataPlane().overview();
         Supplier<GatewayReport> report = () -> new GatewayReport(
                 info.version(),
                 info.startedEpochMillis(),
@@ -136,13 +138,20 @@ final class AdminBuilder {
                         .toList(),
                 info.configuration().get().reloadProblem(),
                 data.dataPlane().listenerStatuses(),
-                data.dataPlane().spoolBacklogs());
+                data.dataPlane().spoolBacklogs(),
+                GatewayReport.Verdict.of(overview.findings()));
         var store = heartbeat != null && heartbeat.sharedStore() ? heartbeat.store() : null;
         var instance = heartbeat == null ? GatewayInstance.parse(info.name()) : heartbeat.self();
         var local = new LocalGateway(
-                instance, store, report, data.dataPlane().trafficRecorder()::history, context.ticker());
+                instance, store, report, data.dataPlane().trafficRecorder()::history, overview, context.ticker());
         if (store != null) {
             new GatewayReportWriter(local, store).start(context.timers());
+            var writer = new OverviewWriter(local, store);
+            writer.start(context.timers());
+            context.onStop(() -> {
+                overview.measureNow();
+                writer.stop();
+            });
         }
         return local;
     }
@@ -171,6 +180,7 @@ final class AdminBuilder {
                 context.snapshots(),
                 data.health(),
                 data.dataPlane().trafficRecorder()::history,
+                data.dataPlane().overview()::findings,
                 stored == null ? null : new EventStreamDependencies.StoreAccess(stored.store(), stored.copyCache()),
                 context.ticker()));
         events.start(context.timers());

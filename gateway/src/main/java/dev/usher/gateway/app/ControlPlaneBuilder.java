@@ -113,6 +113,7 @@ final class ControlPlaneBuilder {
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
         dataPlane.trafficRecorder().start(timers);
+        dataPlane.overview().start(timers);
         if (stored != null) {
             new RebalanceRequestBroadcaster(stored.store(), ticker, dataPlane.rebalancer()::request).start(timers);
         }

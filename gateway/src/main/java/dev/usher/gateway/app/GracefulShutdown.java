@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.reload.DataPlaneListeners;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.DataPlane;
@@ -26,6 +27,8 @@ final class GracefulShutdown {
     /// A connection that was just accepted looks idle, and is not closed within this time.
     private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
 
+    private static final Duration FIRST_REPORT_TIME = Duration.ofSeconds(1);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final int RECONNECTS_AT_ONCE = 16;
     private static final long RECONNECT_MILLIS = 30;
     private static final long SPREAD_MILLIS_MAX = 3000;
@@ -115,7 +118,7 @@ final class GracefulShutdown {
             awaitFirstRequests();
         }
         dataPlane.closeIdleDownstream();
-        boolean finished = becomesZero(dataPlane::inFlight, settings.drainTimeout());
+        boolean finished = awaitInFlight();
         int cut = finished ? 0 : dataPlane.cutAll().join();
         dataPlane.closeIdleDownstream();
         boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
@@ -127,6 +130,45 @@ final class GracefulShutdown {
                 cut,
                 losses,
                 disconnected ? "" : ", some connections still open");
+    }
+
+    /// Says for what it waits, if that takes more than a moment.
+    private boolean awaitInFlight() {
+        var left = settings.drainTimeout();
+        var period = FIRST_REPORT_TIME;
+        while (!becomesZero(dataPlane::inFlight, left.compareTo(period) < 0 ? left : period)) {
+            left = left.minus(period);
+            if (!left.isPositive()) {
+                return false;
+            }
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "shutting down: waiting up to {0} more for {1}",
+                    DurationAndSizeFormat.format(left),
+                    describeInFlight());
+            period = REPORT_INTERVAL;
+        }
+        return true;
+    }
+
+    private String describeInFlight() {
+        var text = new StringBuilder("open requests, connections and sessions (")
+                .append(dataPlane
+                        .inFlight()
+                        .thenApply(String::valueOf)
+                        .completeOnTimeout("unknown", 1, TimeUnit.SECONDS)
+                        .join())
+                .append(')');
+        meters.messageCounters().forEach((listener, counters) -> {
+            long waiting = counters.ledger.balance().waiting();
+            if (waiting > 0) {
+                text.append(", and for a Director to take ")
+                        .append(TrafficUnit.MESSAGES.of(waiting))
+                        .append(" of ")
+                        .append(listener);
+            }
+        });
+        return text.toString();
     }
 
     /// Empty if nothing was lost.

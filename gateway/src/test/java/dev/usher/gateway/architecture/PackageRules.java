@@ -37,6 +37,17 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.core.explain",
                     List.of("gateway.core.exchange", "gateway.core.model", "gateway.core.net", "gateway.core.status")),
+            Map.entry("gateway.core.verdict", List.of("gateway.core")),
+            dataPlane("tally", "state"),
+            dataPlane("overview", "environment listener loop observability state tally"),
+            Map.entry(
+                    "gateway.control.overview",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.api.json",
+                            "gateway.control.report",
+                            "gateway.control.store",
+                            "foundation.time")),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.config",
@@ -71,15 +82,16 @@ record PackageRules(String root) {
                     "gateway.data.health",
                     List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
             Map.entry("gateway.data.drain", List.of("gateway.core", "gateway.data.state", "foundation.time")),
-            Map.entry("gateway.data.observability", List.of("gateway.core", "gateway.data.state", "foundation.time")),
+            dataPlane("observability", "state tally"),
             dataPlane(
                     "pipeline",
-                    "admit decision delivery environment limit listener loop observability relay spool stage state tls tracing upstream"),
+                    "admit decision delivery environment limit listener loop observability relay spool stage state"
+                            + " tally tls tracing upstream"),
             dataPlane("explain", "admit balance decision limit listener loop relay.http state upstream"),
             dataPlane("rebalance", "environment loop observability relay state upstream"),
             dataPlane("admit", "environment ingress limit listener loop observability relay.http stage tls upstream"),
-            dataPlane("loop", "decision delivery environment limit listener relay stage state upstream"),
-            dataPlane("listener", "decision environment limit observability relay.http spool state tls"),
+            dataPlane("loop", "decision delivery environment limit listener relay stage state tally upstream"),
+            dataPlane("listener", "decision environment limit observability relay.http spool state tally tls"),
             dataPlane("upstream", "balance delivery environment ingress relay state tls traffic"),
             dataPlane("traffic", "state"),
             dataPlane("decision", "state"),

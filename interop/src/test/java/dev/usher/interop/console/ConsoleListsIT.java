@@ -28,7 +28,7 @@ class ConsoleListsIT extends BrowserTestCase {
     void filtersAndTabsHaveUrlsAndAListKeepsItsFilters() {
         declareClusters("list-east", "list-west", "other");
         api().post("/clusters/list-west/disable", "");
-        var page = open("/");
+        var page = open("/clusters");
         assertThat(rowNames(page)).hasCount(3);
 
         page.getByLabel("Search clusters").pressSequentially("LIST");

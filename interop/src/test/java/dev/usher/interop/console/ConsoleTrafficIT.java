@@ -60,7 +60,7 @@ class ConsoleTrafficIT extends BrowserTestCase {
         assertThat(fact(page, "Status")).hasText("Enabled");
         var address = "127.0.0.1:" + api().get("/directors/busy-1").getInteger("port");
         assertThat(row(page, "busy-1").getByRole(AriaRole.CELL))
-                .containsText(new String[] {"Healthy", "Connected", address, "1.0.0"});
+                .containsText(new String[] {"Healthy", "Sidecar online", address, "1.0.0"});
 
         assertThat(gateway().send("/status/500", "")).isEqualTo(500);
         assertThat(gateway().send("/status/500", "")).isEqualTo(500);

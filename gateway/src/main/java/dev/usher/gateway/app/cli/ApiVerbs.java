@@ -14,6 +14,8 @@ public final class ApiVerbs {
                 new EndSessionsCommand(),
                 new ContextCommand(),
                 new ConsoleCommand(),
+                new StatusCommand(),
+                new TopCommand(),
                 new GetCommand(),
                 new DescribeCommand(),
                 new ExplainCommand(),

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.core.verdict.FigureFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +45,15 @@ final class DeviceAccountPrinter {
                         "LAST SEEN",
                         account.getValue("last_seen_at") instanceof String time
                                 ? time.replaceFirst("\\.\\d+", "")
-                                : null);
+                                : null)
+                .put(
+                        "MESSAGES/S",
+                        account.getValue("messages_per_second") instanceof Number rate
+                                ? FigureFormat.number(rate.doubleValue())
+                                : null)
+                .put(
+                        "BYTES/S",
+                        account.getValue("bytes_per_second") instanceof Number rate ? size(rate.longValue()) : null);
     }
 
     /// The remarks that are printed below the list.
@@ -59,7 +68,7 @@ final class DeviceAccountPrinter {
         return notes;
     }
 
-    private static String size(long bytes) {
+    static String size(long bytes) {
         if (bytes < 1024) {
             return bytes + "B";
         }

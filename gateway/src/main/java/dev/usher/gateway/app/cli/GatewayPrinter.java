@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,11 +52,17 @@ final class GatewayPrinter {
     static JsonObject gatewayRow(JsonObject gateway) {
         return new JsonObject()
                 .put("NAME", gateway.getValue("name"))
-                .put("STATE", gateway.getValue("state"))
+                .put("STATE", badVerdict(gateway).orElse(gateway).getValue("state"))
                 .put("VERSION", gateway.getValue("version"))
                 .put("STARTED", gateway.getValue("started_at"))
                 .put("LISTENERS", String.join(",", ResourceReader.names(listeners(List.of(gateway)))))
                 .put("REASON", reason(gateway));
+    }
+
+    private static Optional<JsonObject> badVerdict(JsonObject gateway) {
+        return Optional.ofNullable(gateway.getJsonObject("verdict"))
+                .filter(verdict -> gateway.getString("state").equals("running")
+                        && !verdict.getString("severity").equals("ok"));
     }
 
     private static String reason(JsonObject gateway) {
@@ -66,9 +74,11 @@ final class GatewayPrinter {
         }
         var failed = gateway.getJsonArray("failed_checks");
         return failed.isEmpty()
-                ? Stream.concat(
+                ? Stream.of(
+                                badVerdict(gateway).map(verdict -> verdict.getString("text") + ".").stream(),
                                 BacklogPrinter.problems(AdminApiClient.objects(gateway, "spools")),
                                 Stream.ofNullable(gateway.getString("reload_problem")))
+                        .flatMap(Function.identity())
                         .collect(Collectors.joining(" "))
                 : "Not ready: " + TextTable.joined(failed);
     }

@@ -50,6 +50,12 @@ final class ListFilterOptions {
     @Option(names = "--listener", paramLabel = "LISTENER", description = "Only Devices that send to this listener.")
     private String listener = "";
 
+    @Option(
+            names = "--sort",
+            paramLabel = "FIGURE",
+            description = "Devices by rate, byte_rate, messages, bytes or last_seen, the highest first.")
+    private String sort = "";
+
     @Option(names = "--user", paramLabel = "EMAIL", description = "Only activity of this user.")
     private String user = "";
 
@@ -101,6 +107,7 @@ final class ListFilterOptions {
                 .put("--cluster", kind == ResourceKind.TOKEN ? "" : cluster)
                 .put("--director", TypedText.strip(director))
                 .put("--listener", TypedText.strip(listener))
+                .put("--sort", TypedText.keyword(sort))
                 .put("--user", TypedText.strip(user))
                 .put("--object", TypedText.strip(object))
                 .put("--action", TypedText.strip(action))
@@ -128,7 +135,7 @@ final class ListFilterOptions {
             case DIRECTOR ->
                 List.of("--search", "--status", "--state", "--type", "--attention", "--connection", "--cluster");
             case CLUSTER -> List.of("--search", "--status", "--state", "--type", "--attention");
-            case DEVICE -> List.of("--search", "--state", "--listener", "--cluster", "--director");
+            case DEVICE -> List.of("--search", "--state", "--listener", "--cluster", "--director", "--sort");
             case TOKEN -> List.of("--search", "--cluster");
             case ACTIVITY -> List.of("--search", "--user", "--object", "--action", "--since");
             case STATUS, GATEWAY, LISTENER -> List.of();

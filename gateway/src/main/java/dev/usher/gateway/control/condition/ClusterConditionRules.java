@@ -73,7 +73,7 @@ public record ClusterConditionRules(
         }
         return in(State.STARTING).isEmpty()
                 ? State.DOWN
-                        .error("No Director takes traffic. Requests are refused.")
+                        .error("No Director takes traffic.")
                         .since(times(State.DOWN).max(Long::compare).orElse(null))
                 : State.FORMING.active("Waits for its Directors to start.").since(quorumSince);
     }

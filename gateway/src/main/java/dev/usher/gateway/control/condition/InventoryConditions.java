@@ -19,11 +19,13 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.verdict.Finding;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,9 @@ public final class InventoryConditions {
     private final DirectorInventory inventory;
     private final ValidationContext context;
 
+    /// What this gateway has seen of the traffic.
+    public record Traffic(TrafficHistory history, List<Finding> findings) {}
+
     /// @param previous those of a moment ago, which tell since when a state lasts
     /// @param now milliseconds since the epoch
     public InventoryConditions(
@@ -53,7 +58,7 @@ public final class InventoryConditions {
             DeclaredClustersAndListeners declared,
             ClusterStateTracker tracker,
             Collection<DirectorStatus> statuses,
-            TrafficHistory traffic,
+            Traffic traffic,
             @Nullable InventoryConditions previous,
             long now) {
         this.enrolled = copy.enrolled();
@@ -84,8 +89,11 @@ public final class InventoryConditions {
                         standalone(director, tracker.isChannelOpen()).condition());
             }
         }
-        clusters.replaceAll((name, condition) -> FailedRequestsRule.apply(condition, traffic.cluster(name.value())));
-        directors.replaceAll((name, condition) -> FailedRequestsRule.apply(condition, traffic.director(name.value())));
+        clusters.replaceAll(
+                (name, condition) -> FailedRequestsRule.apply(condition, traffic.history.cluster(name.value())));
+        directors.replaceAll(
+                (name, condition) -> FailedRequestsRule.apply(condition, traffic.history.director(name.value())));
+        VerdictRule.apply(clusters, traffic.findings);
         if (previous != null) {
             clusters.replaceAll((name, condition) -> condition.following(previous.clusters.get(name), now));
             directors.replaceAll((name, condition) -> condition.following(previous.directors.get(name), now));

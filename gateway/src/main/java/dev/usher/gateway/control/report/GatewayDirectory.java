@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Lists the gateways on the store with their reports. *Thread-safe.*
 public record GatewayDirectory(LocalGateway local) {
     /// A silent gateway is listed for as long as its traffic is shown.
-    static final Duration LISTED_TIME = TrafficSeries.STEP.multipliedBy(TrafficSeries.STEPS);
+    public static final Duration LISTED_TIME = TrafficSeries.STEP.multipliedBy(TrafficSeries.STEPS);
 
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
@@ -62,7 +62,7 @@ public record GatewayDirectory(LocalGateway local) {
     }
 
     /// Leaves out a silent process whose name another one has used since.
-    List<Heartbeat> otherHeartbeats(GatewayReportRows rows) {
+    public List<Heartbeat> otherHeartbeats(GatewayReportRows rows) {
         var heartbeats = rows.heartbeats(LISTED_TIME);
         var newest = new HashMap<>(Map.of(local.instance().name(), 0L));
         heartbeats.forEach(each -> newest.merge(each.gateway().name(), each.ageMillis(), Math::min));
@@ -74,7 +74,7 @@ public record GatewayDirectory(LocalGateway local) {
                 .toList();
     }
 
-    static boolean isRunning(Heartbeat heartbeat) {
+    public static boolean isRunning(Heartbeat heartbeat) {
         return heartbeat.ageMillis() < SILENCE_MAX.toMillis();
     }
 

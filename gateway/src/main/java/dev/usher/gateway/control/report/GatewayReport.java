@@ -2,6 +2,7 @@ package dev.usher.gateway.control.report;
 
 import dev.usher.gateway.core.status.ListenerStatus;
 import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.Finding;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,13 @@ public record GatewayReport(
         List<String> failedChecks,
         @Nullable String reloadProblem,
         List<ListenerStatus> listeners,
-        List<SpoolBacklog> spools) {}
+        List<SpoolBacklog> spools,
+        Verdict verdict) {
+    /// The first of its findings.
+    public record Verdict(Finding.State state, Finding.Severity severity, String text) {
+        public static Verdict of(List<Finding> findings) {
+            var first = findings.getFirst();
+            return new Verdict(first.state(), first.severity(), first.text());
+        }
+    }
+}

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.verdict.GatewayOverview;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,4 +16,5 @@ public record LocalGateway(
         @Nullable Store sharedStore,
         Supplier<GatewayReport> report,
         Supplier<TrafficHistory> traffic,
+        GatewayOverview overview,
         Ticker ticker) {}

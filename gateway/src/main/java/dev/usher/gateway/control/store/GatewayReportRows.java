@@ -21,12 +21,20 @@ public interface GatewayReportRows {
     /// What each process has stored for a step.
     List<String> traffic(long step);
 
+    record OverviewRow(GatewayInstance gateway, long ageMillis, String content) {}
+
+    /// One part of the overview of each process that wrote it in this time; of very many, the newest.
+    List<OverviewRow> overviews(String part, Duration within);
+
     /// Also writes these rows.
     interface Writer extends GatewayReportRows {
         void putReport(GatewayInstance gateway, String report);
 
         /// Keeps a row that exists.
         void addTraffic(GatewayInstance gateway, long step, String traffic);
+
+        /// Also removes that part of all processes that have not written it for `kept`.
+        void putOverview(GatewayInstance gateway, String part, String content, Duration kept);
 
         void removeBefore(long reportEpochMillis, long trafficStep);
     }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.snapshot.Token;
 import org.jspecify.annotations.Nullable;
 
 /// What a pipeline stage returns: the next step, or a rejection.
@@ -13,7 +14,14 @@ public sealed interface StageResult<T> {
     /// @param cause the one cause that log, metrics and reply name
     /// @param routed names the cluster in log and metrics; null when the request was rejected before its
     /// cluster was known
-    record Rejected<T>(RejectionCause cause, @Nullable RoutedExchange routed) implements StageResult<T> {
+    /// @param token the one that was refused, if the cluster knows it
+    record Rejected<T>(
+            RejectionCause cause,
+            @Nullable RoutedExchange routed,
+            @Nullable Token token) implements StageResult<T> {
+        public Rejected(RejectionCause cause, @Nullable RoutedExchange routed) {
+            this(cause, routed, null);
+        }
 
         public Rejected(RejectionCause cause) {
             this(cause, null);

@@ -25,4 +25,10 @@ public record DeviceStatus(
         @Nullable DirectorName director,
         long lastSeenEpochMillis,
         @Nullable Duration usualGap,
-        boolean silent) {}
+        boolean silent,
+        Rate rate) {
+    /// What it sends in a second, at present.
+    public record Rate(double messages, double bytes) {
+        public static final Rate NONE = new Rate(0, 0);
+    }
+}

@@ -90,7 +90,7 @@ public final class Authoriser implements RequestAuthoriser {
         }
         return switch (RouteStage.route(
                 snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
-            case Rejected(var cause, var routed) -> new Rejected<>(cause, routed);
+            case Rejected(var cause, var routed, var _) -> new Rejected<>(cause, routed);
             case Passed(var first) -> {
                 var denied = AclStage.checkClusterAccess(first);
                 if (denied != null) {
@@ -117,7 +117,7 @@ public final class Authoriser implements RequestAuthoriser {
                 StageResult<AuthenticatedExchange> result;
                 do {
                     result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
-                } while (result instanceof Rejected(var cause, var _)
+                } while (result instanceof Rejected(var cause, var _, var _)
                         && cause == RejectionCause.TOKEN_UNKNOWN
                         && sent.advance());
                 yield result;
@@ -171,7 +171,7 @@ public final class Authoriser implements RequestAuthoriser {
         return switch (runStages(policy, source, request, presented, movable ? null : before)) {
             case Passed(AuthenticatedExchange(var routed, var newToken)) ->
                 new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
-            case Rejected(var cause, var routed)
+            case Rejected(var cause, var routed, var _)
             when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                     && token != null
                     && routed != null

@@ -356,4 +356,10 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
             shared.turns.remove(this);
         }
     }
+
+    public void measure(BacklogGauge gauge) {
+        if (hasWaiting()) {
+            gauge.onWaiting(this, Math.max(overflow.usedTime(this), shared.fill(queue)));
+        }
+    }
 }

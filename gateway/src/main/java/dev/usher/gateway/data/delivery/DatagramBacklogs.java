@@ -107,4 +107,10 @@ public final class DatagramBacklogs {
     boolean isCritical() {
         return waitingBytes >= heap.limit(queueBytes) / CRITICAL_SHARE;
     }
+
+    double fill(DatagramQueue queue) {
+        return Math.max(
+                (double) queue.usedBytes() * QUEUE_SHARE / queueBytes,
+                (double) waitingBytes / Math.max(1, heap.limit(queueBytes)));
+    }
 }

@@ -25,6 +25,11 @@ public interface Overflow {
         }
 
         @Override
+        public double usedTime(Backlog backlog) {
+            return (double) backlog.blockedNanos() / timeout.toNanos();
+        }
+
+        @Override
         public void expire(Backlog backlog) {
             if (backlog.blockedNanos() >= timeout.toNanos()) {
                 release(backlog);
@@ -65,6 +70,11 @@ public interface Overflow {
 
     /// Called when a new message was dropped, as memory had no room.
     default void onRefused(Backlog backlog) {}
+
+    /// The part of the time until [#expire] drops the waiting messages that has passed.
+    default double usedTime(Backlog backlog) {
+        return 0;
+    }
 
     /// Called ten times a second while messages wait.
     default void expire(Backlog backlog) {}

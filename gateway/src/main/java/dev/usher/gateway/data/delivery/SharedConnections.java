@@ -214,6 +214,13 @@ public final class SharedConnections {
                 .count();
     }
 
+    public void measure(BacklogGauge gauge) {
+        lanes().map(lane -> lane.backlog)
+                .filter(Backlog::hasWaiting)
+                .forEach(backlog -> gauge.onWaiting(
+                        backlog, Math.max(backlog.overflow.usedTime(backlog), (double) newBytes / queueBytes())));
+    }
+
     /// Leaves all that is not confirmed to the overflow. No other call may follow.
     public void close() {
         shared.countReceived();

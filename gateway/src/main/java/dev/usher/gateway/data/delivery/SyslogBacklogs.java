@@ -128,6 +128,18 @@ public final class SyslogBacklogs {
         return receiving.get(turns.next()).queue;
     }
 
+    public void measure(BacklogGauge gauge) {
+        for (var backlog : all) {
+            if (backlog.hasWaiting()) {
+                double usedTime = backlog.isFinishing() && !backlog.overflow.isDurable()
+                        ? (double) backlog.blockedNanos()
+                                / settings.queueTimeout().toNanos()
+                        : 0;
+                gauge.onWaiting(backlog, Math.max(usedTime, (double) waitingBytes() / settings.queueBytes()));
+            }
+        }
+    }
+
     public long waitingBytes() {
         long bytes = 0;
         for (var backlog : all) {

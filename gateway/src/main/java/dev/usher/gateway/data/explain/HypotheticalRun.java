@@ -132,13 +132,14 @@ final class HypotheticalRun {
         var authoriser = new Authoriser(listener, state, null);
         var result = authoriser.authorise(asked.source(), request, PresentedToken.Known.NONE);
         Token token = null;
-        if (result instanceof StageResult.Rejected(var cause, var route) && cause == RejectionCause.TOKEN_MISSING) {
+        if (result instanceof StageResult.Rejected(var cause, var route, var _)
+                && cause == RejectionCause.TOKEN_MISSING) {
             // A token's name means something only in the cluster that asks for it.
             token = token(Objects.requireNonNull(route));
             result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         }
         return switch (result) {
-            case StageResult.Rejected(var cause, var rejectedRoute) -> {
+            case StageResult.Rejected(var cause, var rejectedRoute, var _) -> {
                 routed = rejectedRoute;
                 yield refuse(cause, token == null ? authoriser.detail(cause) : tokenProblem(cause, token));
             }

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.decision.DecisionRecordBuilder;
@@ -103,6 +104,14 @@ public final class ListenerContext {
 
     public boolean isHttp() {
         return settings().protocol() instanceof HttpListenerSettings;
+    }
+
+    public TrafficUnit unit() {
+        return switch (settings().protocol()) {
+            case HttpListenerSettings _ -> TrafficUnit.REQUESTS;
+            case TcpListenerSettings tcp -> tcp.syslog() == null ? TrafficUnit.CONNECTIONS : TrafficUnit.MESSAGES;
+            case UdpListenerSettings _ -> TrafficUnit.MESSAGES;
+        };
     }
 
     public void update(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
@@ -216,6 +225,7 @@ public final class ListenerContext {
             @Nullable String detail) {
         var cause = rejected.cause();
         meters.rejected(cause);
+        meters.tally.onConnectionRefused(source, rejected);
         var record = newRecord(peer, source, protocol(usesTls))
                 .routed(rejected.routed(), false, null)
                 .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null);

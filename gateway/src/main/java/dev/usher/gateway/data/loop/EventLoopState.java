@@ -18,6 +18,8 @@ import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.tally.ListenerTally;
+import dev.usher.gateway.data.tally.SharedTally;
 import dev.usher.gateway.data.upstream.EventLoopClusters;
 import dev.usher.gateway.data.upstream.FallbackRouter;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
@@ -25,6 +27,7 @@ import dev.usher.gateway.data.upstream.UpstreamPools;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -60,6 +63,7 @@ public final class EventLoopState {
     private final OverloadGuard.EventLoopLag lag;
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
+    private final IdentityHashMap<SharedTally, ListenerTally> tallies = new IdentityHashMap<>();
     private long periodicRuns;
     private long schedules;
 
@@ -97,6 +101,19 @@ public final class EventLoopState {
     /// Counts up, so that relays can spread their periodic work.
     public long nextScheduleNumber() {
         return schedules++;
+    }
+
+    /// This event loop's part of `sum`, until the end of the step.
+    public ListenerTally tally(SharedTally sum) {
+        return tallies.computeIfAbsent(sum, key -> new ListenerTally(key.known));
+    }
+
+    /// Ends a step. What is open is counted only now, so that no message or datagram has to be.
+    public void handOverTallies() {
+        http.clients.liveExchanges().forEach(RelayedExchange::tally);
+        relayGroups.forEach(RelayGroup::tally);
+        tallies.forEach(SharedTally::add);
+        tallies.clear();
     }
 
     /// Visits the authorised TCP connections.

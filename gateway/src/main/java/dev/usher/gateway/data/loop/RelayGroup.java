@@ -44,4 +44,7 @@ public interface RelayGroup {
 
     /// Visits its TCP connections, which may end meanwhile.
     default void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {}
+
+    /// Adds to the tallies what its senders have sent since the last call, and what waits.
+    default void tally() {}
 }

@@ -136,6 +136,10 @@ public final class GatewayMeters {
         directorStatuses = supplier;
     }
 
+    public List<DirectorStatus> directorStatuses() {
+        return directorStatuses.get();
+    }
+
     /// @param ticker that by which the spools' messages arrive
     public void spools(Supplier<List<SpoolStatus>> supplier, Ticker ticker) {
         spoolEpochMillis = ticker::epochMillis;

@@ -7,12 +7,14 @@ import dev.usher.gateway.core.status.ListenerStatus;
 import dev.usher.gateway.data.state.CopyCounters;
 import dev.usher.gateway.data.state.DatagramCounters;
 import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.tally.SharedTally;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Counts connections, TLS handshakes and rejections of one listener, and its exchanges by cluster.
@@ -22,6 +24,8 @@ public final class ListenerMeters {
 
     /// Label of the requests that ended before their cluster was known.
     static final String UNROUTED = "";
+
+    public final SharedTally tally = new SharedTally();
 
     final LongAdder opened = new LongAdder();
     final LongAdder closed = new LongAdder();
@@ -95,6 +99,16 @@ public final class ListenerMeters {
     public void rejected(RejectionCause cause, int number) {
         var count = rejections.get(cause);
         (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);
+    }
+
+    /// How many datagrams the kernel has dropped; a system call for each socket.
+    public long kernelDrops() {
+        var counters = datagrams;
+        return counters == null
+                ? 0
+                : counters.kernelDrops.stream()
+                        .mapToLong(LongSupplier::getAsLong)
+                        .sum();
     }
 
     public long openConnections() {

@@ -30,8 +30,14 @@ record HttpExchangeRecorder(
     }
 
     @Override
+    public void onOpen(ExchangeSummary summary, long bytesIn) {
+        RequestTally.onOpen(state.tally(connection.listener().meters.tally), summary, bytesIn);
+    }
+
+    @Override
     public void onEnded(ExchangeSummary summary) {
         var meters = connection.listener().meters;
+        RequestTally.onEnded(state.tally(meters.tally), summary);
         var routed = summary.routed();
         var cause = summary.cause();
         if (cause != null) {

@@ -137,7 +137,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             return;
         }
         mayBeCheck = false;
-        if (result instanceof StageResult.Rejected(var cause, var routed) && cause == RejectionCause.TOKEN_MISSING) {
+        if (result instanceof StageResult.Rejected(var cause, var routed, var _)
+                && cause == RejectionCause.TOKEN_MISSING) {
             awaitToken(Objects.requireNonNull(routed));
         } else {
             acceptOrReject(result);

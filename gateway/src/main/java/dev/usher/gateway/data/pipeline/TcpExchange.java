@@ -10,6 +10,9 @@ import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.core.verdict.TroubleWords;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.MessageAccounting;
@@ -32,6 +35,7 @@ import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.state.ThrottleOrder;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
+import dev.usher.gateway.data.tally.ListenerTally;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.AttributeKey;
@@ -73,6 +77,8 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private long bytesIn;
     private long bytesOut;
     private long messages;
+    private long talliedCount;
+    private long talliedBytes;
 
     /// @param addresses those of the socket; behind a trusted proxy those in the PROXY header
     /// @param awaitsConnectResponse whether it has sent an HTTP `CONNECT` request
@@ -169,7 +175,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             var serverName = client.identity().serverName();
             switch (authoriser.authoriseAgain(authenticated, source(), serverName, token)) {
                 case StageResult.Passed(var next) -> onAuthorisedAgain(next);
-                case StageResult.Rejected(var cause, var _) -> refuse(cause, authoriser.detail(cause));
+                case StageResult.Rejected(var cause, var _, var _) -> refuse(cause, authoriser.detail(cause));
             }
         }
         if (!ended) {
@@ -218,6 +224,45 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
             if (!ended && listener.isClosed()) {
                 relay.finish(RejectionCause.LISTENER_CHANGED);
             }
+        }
+    }
+
+    void tally() {
+        var tally = tallySent();
+        if (relay instanceof SyslogRelay syslog) {
+            syslog.measure((backlog, fill) -> {
+                tally.onQueued(backlog.directors().routed().cluster().name(), backlog.ageNanos(), fill);
+                if (fill >= 1 || isMemoryShort()) {
+                    tally.onPaused(source());
+                }
+            });
+        }
+    }
+
+    private ListenerTally tallySent() {
+        var tally = state.tally(listener.meters.tally);
+        long count = settings.syslog() == null && established ? 1 : messages;
+        tally.onServed(source(), authenticated.token(), count - talliedCount, bytesIn - talliedBytes);
+        talliedCount = count;
+        talliedBytes = bytesIn;
+        return tally;
+    }
+
+    private void tallyEnd(@Nullable RejectionCause cause) {
+        var tally = tallySent();
+        if (cause == null) {
+            return;
+        }
+        // Without framing, nothing is sent again that was on its way.
+        boolean lost = settings.syslog() == null
+                && bytesIn > 0
+                && (cause.directorFailed() || cause == RejectionCause.DIRECTOR_DRAINED);
+        if (lost || TroubleWords.of(cause).nature() != TroubleWords.Nature.PLANNED) {
+            tally.onFailed(
+                    Trouble.of(lost, cause.code(), TrafficUnit.CONNECTIONS, authenticated.routed()),
+                    source(),
+                    authenticated.token(),
+                    0);
         }
     }
 
@@ -369,6 +414,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         closeConnection(cause);
         registry.remove(this);
         account.release();
+        tallyEnd(cause);
         onDelivered();
         if (cause != null) {
             listener.meters.rejected(cause);

@@ -107,4 +107,9 @@ final class TcpExchangeRegistry implements RelayGroup {
     public void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {
         forEach(exchange -> action.accept(exchange.authenticated(), exchange.relay));
     }
+
+    @Override
+    public void tally() {
+        forEach(TcpExchange::tally);
+    }
 }

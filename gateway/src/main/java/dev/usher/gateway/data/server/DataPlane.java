@@ -25,6 +25,7 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.loop.TokenUsageCollector;
+import dev.usher.gateway.data.overview.OverviewRecorder;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
@@ -71,6 +72,7 @@ public final class DataPlane {
 
     private final Spools spools;
     private final BacklogForecast forecast;
+    private final OverviewRecorder overview;
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
 
@@ -88,6 +90,7 @@ public final class DataPlane {
         this.spools = new Spools(shared.options().spoolOwner(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
         shared.meters().spools(spools::statuses, shared.ticker());
+        this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs);
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
                 shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
@@ -215,6 +218,10 @@ public final class DataPlane {
 
     public TrafficHistoryRecorder trafficRecorder() {
         return trafficRecorder;
+    }
+
+    public OverviewRecorder overview() {
+        return overview;
     }
 
     public StreamRebalancer rebalancer() {

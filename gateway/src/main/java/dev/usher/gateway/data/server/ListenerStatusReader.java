@@ -2,14 +2,13 @@ package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.setting.SettingsWriter;
-import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
-import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.listener.ListenerContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,12 +30,9 @@ final class ListenerStatusReader {
         var meters = listener.meters;
         var policy = listener.policy(snapshot);
         var routes = policy == null ? settings.routes() : policy.routes();
-        boolean hasMessages = switch (settings.protocol()) {
-            case HttpListenerSettings _ -> false;
-            case TcpListenerSettings tcp -> tcp.syslog() != null;
-            case UdpListenerSettings _ -> true;
-        };
-        var ledger = hasMessages ? meters.messages().ledger.balance() : null;
+        var ledger = listener.unit() == TrafficUnit.MESSAGES
+                ? meters.messages().ledger.balance()
+                : null;
         return new ListenerStatus(
                 listener.name,
                 settings.protocol().name().name().toLowerCase(Locale.ROOT),

@@ -88,7 +88,8 @@ public final class TokenAuthenticationStage {
         }
         var headers = exchange.routed().headers();
         if (exchange.token() != null && headers.missingAttribute(exchange.token()) != null) {
-            return new StageResult.Rejected<>(RejectionCause.TOKEN_ATTRIBUTE_MISSING, exchange.routed());
+            return new StageResult.Rejected<>(
+                    RejectionCause.TOKEN_ATTRIBUTE_MISSING, exchange.routed(), exchange.token());
         }
         return headers.complete() ? result : new StageResult.Rejected<>(RejectionCause.NOT_READY, exchange.routed());
     }
@@ -97,7 +98,7 @@ public final class TokenAuthenticationStage {
             RoutedExchange routed, @Nullable Token token, @Nullable RejectionCause cause) {
         return cause == null
                 ? new StageResult.Passed<>(new AuthenticatedExchange(routed, token))
-                : new StageResult.Rejected<>(cause, routed);
+                : new StageResult.Rejected<>(cause, routed, token);
     }
 
     /// Whether the token of an exchange has expired and one is still required.

@@ -34,6 +34,8 @@ public final class DeviceAccount {
     /// Null until the first data.
     private volatile @Nullable SendingGaps gaps;
 
+    private @Nullable RecentRate rate;
+
     private record Destination(
             ClusterName cluster, @Nullable DirectorName director) {}
 
@@ -50,14 +52,17 @@ public final class DeviceAccount {
         if (table == null || (bytes == 0 && messages == 0)) {
             return;
         }
-        this.bytes.add(bytes);
-        this.messages.add(messages);
+
         if (gaps == null || nowNanos - lastSeenNanos >= RESOLUTION_NANOS) {
             recordTime(nowNanos);
         }
+        this.bytes.add(bytes);
+        this.messages.add(messages);
     }
 
     private synchronized void recordTime(long nowNanos) {
+        rate = rate == null ? new RecentRate(nowNanos) : rate;
+        rate.advance(messages.sum(), bytes.sum(), nowNanos);
         var known = gaps;
         if (known == null) {
             lastSeenNanos = nowNanos;
@@ -118,6 +123,7 @@ public final class DeviceAccount {
                 last == null ? null : last.director,
                 nowEpochMillis - TimeUnit.NANOSECONDS.toMillis(gapNanos),
                 known.usual(),
-                known.isSilentAfter(gapNanos));
+                known.isSilentAfter(gapNanos),
+                Objects.requireNonNull(rate).at(messages.sum(), bytes.sum(), nowNanos));
     }
 }

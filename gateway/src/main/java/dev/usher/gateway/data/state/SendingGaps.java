@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The usual gap is the second longest of the current and the previous period. A mean or a median would be that of the
 /// gaps within bursts; the longest would be that of the last outage. Nothing is usual before the Device was seen in
 /// [#MINUTES_MIN] different minutes, so that one burst teaches nothing.
-final class SendingGaps {
+public final class SendingGaps {
 
     private static final int MINUTES_MIN = 5;
     private static final int SILENCE_FACTOR = 3;
@@ -27,13 +27,13 @@ final class SendingGaps {
     private long previousLongest;
     private long previousSecond;
 
-    SendingGaps(long firstSeenNanos) {
+    public SendingGaps(long firstSeenNanos) {
         periodStartNanos = firstSeenNanos;
         minuteStartNanos = firstSeenNanos;
     }
 
     /// Records a gap that has ended at `nowNanos`.
-    void add(long gapNanos, long nowNanos) {
+    public void add(long gapNanos, long nowNanos) {
         second = Math.max(second, Math.min(longest, gapNanos));
         longest = Math.max(longest, gapNanos);
         if (nowNanos - minuteStartNanos >= MINUTE_NANOS) {
@@ -66,10 +66,15 @@ final class SendingGaps {
     }
 
     boolean isSilentAfter(long gapNanos) {
-        return learnt && gapNanos > Math.max(MINUTE_NANOS, SILENCE_FACTOR * usualNanos());
+        return learnt && gapNanos > MINUTE_NANOS && isUnusual(gapNanos);
     }
 
-    private long usualNanos() {
+    /// By the gaps so far, however few they are.
+    public boolean isUnusual(long gapNanos) {
+        return gapNanos > SILENCE_FACTOR * usualNanos();
+    }
+
+    public long usualNanos() {
         return Math.max(Math.min(longest, previousLongest), Math.max(second, previousSecond));
     }
 }

@@ -47,6 +47,45 @@ paths:
               schema: {$ref: "#/components/schemas/Status"}
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
+  /overview:
+    get:
+      operationId: getOverview
+      summary: Whether anything is being lost, and where the traffic of each listener goes
+      description: Findings cover the last minute, and rates the last 6 s. Figures are up to 2 s old, and those of other gateways about 4 s.
+      tags: [Gateway]
+      x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/OverviewHistory"}
+      responses:
+        "200":
+          description: The sum of all gateways on the store
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Overview"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+  /senders:
+    get:
+      operationId: listSenders
+      summary: The senders with the highest present rates, and those that have gone silent
+      description: Tokens and tenants need CLUSTER_READ too. A rate is too low by at most 0.2 % of its listener's total. Each gateway reports the first 50 of a listener by each figure.
+      tags: [Gateway]
+      x-permissions: [DEVICE_READ]
+      parameters:
+        - {$ref: "#/components/parameters/SendersBy"}
+        - {$ref: "#/components/parameters/SendersSort"}
+        - {$ref: "#/components/parameters/AccountListener"}
+        - {$ref: "#/components/parameters/SendersLimit"}
+      responses:
+        "200":
+          description: The sum of all gateways on the store
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Senders"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
   /gateways:
     get:
       operationId: listGateways
@@ -1585,6 +1624,7 @@ paths:
         - {$ref: "#/components/parameters/AccountListener"}
         - {$ref: "#/components/parameters/AccountCluster"}
         - {$ref: "#/components/parameters/AccountDirector"}
+        - {$ref: "#/components/parameters/AccountSort"}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -1777,6 +1817,11 @@ components:
     InstallationType: {name: installation_type, in: query, schema: {enum: [standalone, cluster]}, description: "Only those outside or inside clusters"}
     CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first, and Directors in a cluster last"}
     ClusterView: {name: view, in: query, schema: {enum: [full, summary], default: full}, description: "With summary, each item is a ClusterSummary"}
+    OverviewHistory: {name: history, in: query, description: Adds the history of each listener, schema: {enum: [15m, 1d]}}
+    SendersBy: {name: by, in: query, schema: {enum: [address, token, tenant], default: address}}
+    SendersSort: {name: sort, in: query, schema: {enum: [count, bytes, refused], default: count}}
+    SendersLimit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 50, default: 50}}
+    AccountSort: {name: sort, in: query, description: "The highest first; a row whose figure changes can be on two pages or on none", schema: {enum: [rate, byte_rate, messages, bytes, last_seen]}}
     AccountSearch: {name: search, in: query, schema: {type: string, maxLength: 64}, description: Part of the name or of the address}
     AccountState: {name: state, in: query, schema: {enum: [active, silent, not_seen]}}
     AccountDevice: {name: device, in: query, schema: {type: string}, description: Those of the registered Device with this name}
@@ -2038,7 +2083,7 @@ components:
     ConditionState:
       anyOf:
         - {description: Of a Director, enum: [healthy, slow, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
-        - {description: Of a cluster, enum: [healthy, requests_failing, service_missing, forming, degraded, slow, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+        - {description: Of a cluster, enum: [healthy, requests_failing, losing, refusing, holding, spooling, on_fallback, service_missing, forming, degraded, slow, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
     Condition:
       type: object
       description: Whether it needs an operator, as this gateway sees it
@@ -2427,6 +2472,130 @@ components:
         reload_problem: {type: [string, "null"], description: Why a changed file is not in use}
         listeners: {type: array, items: {$ref: "#/components/schemas/GatewayListener"}}
         spools: {type: array, items: {$ref: "#/components/schemas/GatewaySpool"}, description: Also those whose listener is gone}
+        verdict: {$ref: "#/components/schemas/GatewayVerdict"}
+    GatewayVerdict:
+      type: object
+      required: [state, severity, text]
+      properties:
+        state: {$ref: "#/components/schemas/FindingState"}
+        severity: {$ref: "#/components/schemas/FindingSeverity"}
+        text: {type: string}
+    FindingState: {enum: [losing, refusing, holding, spooling, on_fallback, directors_out, stale, all_delivered]}
+    FindingSeverity: {enum: [error, warning, active, ok], description: "`active`: intended, over, or mending itself"}
+    TrafficUnit: {enum: [requests, messages, connections]}
+    Overview:
+      type: object
+      required: [state, severity, findings, listeners, gateways, stale_gateways, store_unavailable]
+      properties:
+        state: {$ref: "#/components/schemas/FindingState"}
+        severity: {$ref: "#/components/schemas/FindingSeverity"}
+        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}, description: "The worst first; 1 to 100"}
+        listeners: {type: array, items: {$ref: "#/components/schemas/OverviewListener"}}
+        gateways: {type: array, items: {type: string}, description: "Those whose figures are included"}
+        stale_gateways: {type: array, items: {type: string}}
+        store_unavailable: {type: boolean, description: "Then only this gateway is included"}
+    Finding:
+      type: object
+      required: [state, severity, text, cause, effect, next_step, rate, unit, seconds_until_full, listener, clusters, code, sender, director, gateways]
+      properties:
+        state: {$ref: "#/components/schemas/FindingState"}
+        severity: {$ref: "#/components/schemas/FindingSeverity"}
+        text: {type: string, description: "Cause and effect, for people"}
+        cause: {type: string}
+        effect: {type: string}
+        next_step: {type: string}
+        rate: {type: number, description: "For one second"}
+        unit: {$ref: "#/components/schemas/TrafficUnit"}
+        seconds_until_full: {type: [integer, "null"]}
+        listener: {type: [string, "null"]}
+        clusters: {type: array, items: {type: string}}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped or abandoned"}
+        sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
+        director: {type: [string, "null"]}
+        gateways: {type: array, items: {type: string}, description: "Those that find it; the figures of a problem are those of the first"}
+    OverviewListener:
+      type: object
+      required: [name, unit, per_second, waiting, spooled]
+      properties:
+        name: {type: string}
+        unit: {$ref: "#/components/schemas/TrafficUnit"}
+        per_second: {$ref: "#/components/schemas/ListenerFlow"}
+        waiting: {type: integer, description: "In memory now"}
+        spooled: {type: integer, description: "On disk now"}
+        history: {$ref: "#/components/schemas/ListenerHistory"}
+    ListenerFlow:
+      type: object
+      required: [in, delivered, waiting, spooled, refused, lost]
+      properties:
+        in: {$ref: "#/components/schemas/FlowAmount"}
+        delivered: {$ref: "#/components/schemas/FlowAmount"}
+        waiting: {$ref: "#/components/schemas/FlowAmount"}
+        spooled: {$ref: "#/components/schemas/FlowAmount"}
+        refused: {$ref: "#/components/schemas/FlowAmount"}
+        lost: {$ref: "#/components/schemas/FlowAmount"}
+    FlowAmount:
+      type: object
+      required: [count, bytes]
+      properties:
+        count: {type: number}
+        bytes: {type: number}
+    ListenerHistory:
+      type: object
+      required: [end_at, step_seconds, total, per_second]
+      properties:
+        end_at: {$ref: "#/components/schemas/Time"}
+        step_seconds: {type: integer}
+        total: {$ref: "#/components/schemas/ListenerFlow"}
+        per_second: {$ref: "#/components/schemas/ListenerFlowSeries"}
+    ListenerFlowSeries:
+      type: object
+      required: [in, delivered, waiting, spooled, refused, lost]
+      properties:
+        in: {$ref: "#/components/schemas/FlowSeries"}
+        delivered: {$ref: "#/components/schemas/FlowSeries"}
+        waiting: {$ref: "#/components/schemas/FlowSeries"}
+        spooled: {$ref: "#/components/schemas/FlowSeries"}
+        refused: {$ref: "#/components/schemas/FlowSeries"}
+        lost: {$ref: "#/components/schemas/FlowSeries"}
+    FlowSeries:
+      type: object
+      required: [count, bytes]
+      properties:
+        count: {type: array, items: {type: number}, description: "The oldest step first"}
+        bytes: {type: array, items: {type: number}}
+    Senders:
+      type: object
+      required: [items, silent, silent_total, gateways, stale_gateways, store_unavailable]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/SenderRate"}}
+        silent: {type: array, items: {$ref: "#/components/schemas/SilentSender"}, description: "The latest first"}
+        silent_total: {type: integer}
+        gateways: {type: array, items: {type: string}, description: "Those whose figures are included"}
+        stale_gateways: {type: array, items: {type: string}}
+        store_unavailable: {type: boolean, description: "Then only this gateway is included"}
+    SenderRate:
+      type: object
+      required: [by, name, listener, unit, count, bytes, refused, cause, device]
+      properties:
+        by: {enum: [address, token, tenant]}
+        name: {type: string}
+        listener: {type: string}
+        unit: {$ref: "#/components/schemas/TrafficUnit"}
+        count: {type: number, description: "For one second, with what is refused"}
+        bytes: {type: number}
+        refused: {type: number, description: "Or lost"}
+        cause: {type: [string, "null"], description: "As the code of a finding"}
+        device: {type: [string, "null"], description: "The registered Device with this address"}
+    SilentSender:
+      type: object
+      required: [address, listener, last_seen_at, usual_gap_ms, gateway, device]
+      properties:
+        address: {type: string}
+        listener: {type: string}
+        last_seen_at: {$ref: "#/components/schemas/Time"}
+        usual_gap_ms: {type: integer}
+        gateway: {type: string}
+        device: {type: [string, "null"]}
     GatewaySpool:
       type: object
       required: [listener, protocol, folder, state, messages, bytes, size_bytes, oldest_arrival, seconds_to_empty, fault]
@@ -2727,7 +2896,7 @@ components:
           description: "`silent`: it has sent nothing for three times its usual gap, and for a minute. `not_seen`: it has no account"
         account:
           type: [object, "null"]
-          required: [listener, cluster, director, bytes, messages, connections, last_seen_at, usual_gap_ms]
+          required: [listener, cluster, director, bytes, messages, connections, last_seen_at, usual_gap_ms, messages_per_second, bytes_per_second]
           properties:
             listener: {type: string}
             cluster: {type: [string, "null"], description: Where its data went last}
@@ -2736,6 +2905,8 @@ components:
             messages: {type: integer, description: "Syslog messages and datagrams; 0 for TCP without framing"}
             connections: {type: integer, description: Open TCP connections or UDP sessions}
             last_seen_at: {$ref: "#/components/schemas/Time"}
+            messages_per_second: {type: number, description: In the last 5 to 10 s}
+            bytes_per_second: {type: number}
             usual_gap_ms: {type: [integer, "null"], description: "Its second longest recent gap; null until it was seen in five different minutes"}
     Activity:
       type: object

@@ -13,9 +13,11 @@ import { openMenu, overlays } from './ui/overlays.js';
 const RESTORE_NOTICE_MS = 24 * 3600_000;
 
 const SECTIONS = [
+  ['overview', 'Overview', 'CLUSTER_READ'],
   ['clusters', 'Clusters', 'CLUSTER_READ'],
   ['directors', 'Directors', 'DIRECTOR_READ'],
   ['devices', 'Devices', 'DEVICE_READ'],
+  ['senders', 'Senders', 'DEVICE_READ'],
   ['gateways', 'Gateways', 'CLUSTER_READ'],
   ['explain', 'Explain', 'DEVICE_READ'],
   ['activity', 'Activity'],

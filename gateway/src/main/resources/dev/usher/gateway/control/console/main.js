@@ -21,9 +21,12 @@ import { directorNew } from './views/director-new.js';
 import { explain } from './views/explain.js';
 import { gatewayDetails, gatewayList } from './views/gateways.js';
 import { commandLoginPage, loginPage } from './views/login.js';
+import { overview } from './views/overview.js';
+import { senders } from './views/senders.js';
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
 const ROUTES = [
+  ['/overview', 'CLUSTER_READ', overview],
   ['/clusters', 'CLUSTER_READ', clusterList],
   ['/clusters/new', 'CLUSTER_CREATE', clusterWizard],
   ['/clusters/NAME(?:/details)?', 'CLUSTER_READ', clusterDetails],
@@ -34,6 +37,7 @@ const ROUTES = [
   ['/directors/new', 'DIRECTOR_CREATE', directorNew],
   ['/directors/NAME(?:/details)?', 'DIRECTOR_READ', directorDetails],
   ['/devices', 'DEVICE_READ', deviceList],
+  ['/senders', 'DEVICE_READ', senders],
   ['/gateways', 'CLUSTER_READ', gatewayList],
   ['/gateways/NAME(?:/details)?', 'CLUSTER_READ', gatewayDetails],
   ['/explain', 'DEVICE_READ', explain],

@@ -85,6 +85,8 @@ class AuthorisationIT {
             Map.entry("GET /director-candidates", "CLUSTER_CREATE or DIRECTOR_READ"),
             Map.entry("GET /devices", "DEVICE_READ"),
             Map.entry("GET /device-accounts", "DEVICE_READ"),
+            Map.entry("GET /overview", "CLUSTER_READ"),
+            Map.entry("GET /senders", "DEVICE_READ"),
             Map.entry("GET /gateways", "CLUSTER_READ"),
             Map.entry("POST /devices", "DEVICE_CREATE"),
             Map.entry("GET /devices/{name}", "DEVICE_READ"),

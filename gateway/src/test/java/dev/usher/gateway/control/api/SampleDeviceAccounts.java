@@ -43,6 +43,7 @@ public final class SampleDeviceAccounts {
                 director == null ? null : new DirectorName(director),
                 LAST_SEEN,
                 silent ? Duration.ofSeconds(30) : null,
-                silent);
+                silent,
+                new DeviceStatus.Rate(silent ? 0 : 2, silent ? 0 : 256));
     }
 }

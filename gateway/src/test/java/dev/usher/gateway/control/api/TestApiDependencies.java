@@ -7,7 +7,6 @@ import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
-import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
@@ -18,6 +17,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.testkit.FixedOverview;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -67,6 +67,7 @@ public final class TestApiDependencies {
                 snapshots,
                 directorStatusProvider,
                 () -> TrafficHistory.empty(0),
+                List::of,
                 null,
                 ticker));
         return new AdminApiDependencies(
@@ -83,8 +84,9 @@ public final class TestApiDependencies {
                 new LocalGateway(
                         GatewayInstance.parse(gatewayInfo.name()),
                         null,
-                        () -> new GatewayReport(gatewayInfo.version(), 0, List.of(), null, List.of(), List.of()),
+                        () -> FixedOverview.emptyReport(gatewayInfo.version()),
                         () -> TrafficHistory.empty(ticker.epochMillis()),
+                        new FixedOverview(),
                         ticker),
                 List::of,
                 new WithoutListeners(),

@@ -71,7 +71,7 @@ class ConditionTest {
             up,down,up,up,up    | REACHED | degraded warning | d-2 is down. 4 of 5 Directors take traffic.
             up,lost,up          | REACHED | degraded warning | d-2 is not connected. The next failure loses quorum.
             down,down,up        | REACHED | degraded error   | d-1 and d-2 are down. 1 of 3 Directors takes traffic.
-            down,down,down      | LOST    | down error       | No Director takes traffic. Requests are refused.
+            down,down,down      | LOST    | down error       | No Director takes traffic.
             starting down       | UNUSED  | forming active   | Waits for its Directors to start.
             up,up,awaited       | FORMING | forming active   | Waits for a majority of its sidecars.
             drift | REACHED | outdated_configuration warning | d-1 does not run the current configuration.

@@ -230,8 +230,18 @@ class ControlPlaneGaugesTest {
 
     private static ListenerDevices account(int number, boolean silent) {
         var listener = new ListenerName(silent ? "syslog" : "flows");
-        var status =
-                new DeviceStatus(listener, IpAddress.v4((10 << 24) + number), 1, 1, 0, null, null, NOW, null, silent);
+        var status = new DeviceStatus(
+                listener,
+                IpAddress.v4((10 << 24) + number),
+                1,
+                1,
+                0,
+                null,
+                null,
+                NOW,
+                null,
+                silent,
+                DeviceStatus.Rate.NONE);
         return new ListenerDevices(listener, List.of(status), 0, 0);
     }
 

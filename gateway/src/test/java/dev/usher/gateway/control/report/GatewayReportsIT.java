@@ -11,6 +11,7 @@ import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.core.status.TrafficSeries;
 import dev.usher.gateway.core.status.TrafficStep;
+import dev.usher.gateway.testkit.FixedOverview;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -48,8 +49,9 @@ class GatewayReportsIT {
             local = new LocalGateway(
                     GatewayInstance.parse(instance),
                     store,
-                    () -> new GatewayReport(version, 0, List.of(), null, List.of(), List.of()),
+                    () -> FixedOverview.emptyReport(version),
                     () -> history,
+                    new FixedOverview(),
                     time);
             writer = new GatewayReportWriter(local, store);
             heartbeat(instance);

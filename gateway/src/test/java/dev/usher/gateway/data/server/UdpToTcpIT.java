@@ -3,6 +3,7 @@ package dev.usher.gateway.data.server;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.control.channel.CapturedWarnings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -18,6 +19,7 @@ import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.Sockets;
+import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -282,7 +284,8 @@ class UdpToTcpIT {
     void whatExceedsTheQueueIsDroppedAndCounted() {
         var messages = numbered("x".repeat(8000), 100);
         var keys = ", limits: {queue_size: 512KiB}, timeouts: {queue: 1h}";
-        try (var gateway = options(a.port(), TO_TCP + QUICK + keys).start()) {
+        try (var warnings = CapturedWarnings.of("dev.usher.gateway.data.pipeline.TcpUpstream");
+                var gateway = options(a.port(), TO_TCP + QUICK + keys).start()) {
             gateway.setHealth("a", DirectorHealth.DOWN);
             send(gateway, messages);
             gateway.awaitPeriodicRun();
@@ -294,6 +297,23 @@ class UdpToTcpIT {
             assertThat(a.lines()).isEqualTo(messages.subList(0, kept));
             assertThat(gateway.ledger()).isEqualTo(new LedgerBalance(100, kept, 0, 0, 100 - kept, 0, 0));
             assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(100 - kept);
+            assertThat(warnings.lines()).anyMatch(line -> line.contains("neither limits.queue_size nor a spool"));
+        }
+    }
+
+    @Test
+    void aDirectorAtItsConnectionLimitIsNamedInTheLog() {
+        try (var warnings = CapturedWarnings.of("dev.usher.gateway.data.pipeline.TcpUpstream");
+                var crowded = StubDirector.scripted(
+                        "crowded", connection -> connection.socket().close());
+                var gateway = TestGatewayOptions.with(crowded).listener(TO_TCP).start()) {
+            device.send(gateway, "waits");
+
+            await(
+                    "the warning",
+                    () -> warnings.lines().stream()
+                            .anyMatch(line -> line.contains("crowded keeps closing new connections")));
+            gateway.dataPlane().cutAll().join();
         }
     }
 

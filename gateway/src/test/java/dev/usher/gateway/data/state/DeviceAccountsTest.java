@@ -43,7 +43,31 @@ class DeviceAccountsTest {
 
         assertThat(only())
                 .isEqualTo(new DeviceStatus(
-                        SYSLOG, IpAddress.v4(1), 150, 3, 0, CLUSTER, new DirectorName("d-2"), seen, null, false));
+                        SYSLOG,
+                        IpAddress.v4(1),
+                        150,
+                        3,
+                        0,
+                        CLUSTER,
+                        new DirectorName("d-2"),
+                        seen,
+                        null,
+                        false,
+                        DeviceStatus.Rate.NONE));
+    }
+
+    @Test
+    void theRateIsThatOfTheLastSecondsWhateverTheTotal() {
+        var account = accounts.acquire(SYSLOG, IpAddress.v4(1));
+        account.add(1_000_000, 100_000, time.nanos());
+        time.advance(MINUTE);
+
+        for (int i = 0; i < 12; i++) {
+            account.add(200, 20, time.nanos());
+            time.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(only().rate()).isEqualTo(new DeviceStatus.Rate(20, 200));
     }
 
     @Test

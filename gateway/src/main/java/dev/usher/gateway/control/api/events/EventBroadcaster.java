@@ -150,7 +150,8 @@ public final class EventBroadcaster implements AutoCloseable {
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses,
-                dependencies.traffic().get(),
+                new InventoryConditions.Traffic(
+                        dependencies.traffic().get(), dependencies.findings().get()),
                 lastConditions,
                 dependencies.ticker().epochMillis());
         lastConditions = conditions;

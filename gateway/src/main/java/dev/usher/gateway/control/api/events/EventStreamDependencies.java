@@ -8,6 +8,8 @@ import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.verdict.Finding;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ public record EventStreamDependencies(
         SnapshotHolder snapshots,
         DataPlaneDirectorStatuses directorStatusProvider,
         Supplier<TrafficHistory> traffic,
+        Supplier<List<Finding>> findings,
         @Nullable StoreAccess storeAccess,
         Ticker ticker) {
 

@@ -189,7 +189,9 @@ public record InventoryReader(Vertx vertx, AdminApiDependencies dependencies) {
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses.statuses().values(),
-                dependencies.traffic().get(),
+                new InventoryConditions.Traffic(
+                        dependencies.traffic().get(),
+                        dependencies.localGateway().overview().findings()),
                 dependencies.events().lastConditions(),
                 dependencies.ticker().epochMillis());
         long now = dependencies.ticker().nanos();

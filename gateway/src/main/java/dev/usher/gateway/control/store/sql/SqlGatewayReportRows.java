@@ -2,6 +2,7 @@ package dev.usher.gateway.control.store.sql;
 
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.GatewayReportRows;
+import dev.usher.gateway.control.store.GatewayReportRows.OverviewRow;
 import dev.usher.membership.protocol.proto.Heartbeat;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,30 @@ record SqlGatewayReportRows(SqlStatementRunner sql) implements GatewayReportRows
     public void removeBefore(long reportEpochMillis, long trafficStep) {
         sql.update("delete from gateway_report where written < ?", reportEpochMillis);
         sql.update("delete from gateway_traffic where step < ?", trafficStep);
+    }
+
+    @Override
+    public List<OverviewRow> overviews(String part, Duration within) {
+        return sql.list(
+                "select gateway, " + now() + " - written as age, content from gateway_overview where part = ?"
+                        + " and written > " + now() + " - ? order by written desc limit 500",
+                row -> new OverviewRow(
+                        GatewayInstance.parse(row.text("gateway")), row.number("age"), row.text("content")),
+                part,
+                within.toMillis());
+    }
+
+    @Override
+    public void putOverview(GatewayInstance gateway, String part, String content, Duration kept) {
+        sql.update(
+                "insert into gateway_overview (part, gateway, content, written) values (?, ?, ?, " + now()
+                        + ") on conflict (part, gateway) do update set content = excluded.content,"
+                        + " written = excluded.written",
+                part,
+                gateway,
+                content);
+        sql.update(
+                "delete from gateway_overview where part = ? and written < " + now() + " - ?", part, kept.toMillis());
     }
 
     private String now() {

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DatagramReplay;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Replay;
@@ -110,17 +111,17 @@ public final class DatagramRelay {
             SessionKey key, ByteBuf datagram, int index, @Nullable Supplier<SpoolBatch> templates) {
         var denied = context.callbacks.authorise(key.source());
         if (denied != null) {
-            refuse(key, denied, null);
+            refuse(key, datagram, denied, null);
             return;
         }
 
         if (key.domain() == FlowHeader.NOT_A_FLOW) {
-            refuse(key, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
+            refuse(key, datagram, RejectionCause.BAD_REQUEST, "not the flow protocol of the listener");
             return;
         }
         if (key.port() == context.port && key.source().equals(key.destination())) {
             // A reply would come back as a request.
-            refuse(key, RejectionCause.BAD_REQUEST, "the source is the listener's own address and port");
+            refuse(key, datagram, RejectionCause.BAD_REQUEST, "the source is the listener's own address and port");
             return;
         }
         var limit = sessions.reserve(key);
@@ -134,11 +135,12 @@ public final class DatagramRelay {
         } else if (context.settings.allowsSharedSockets()) {
             relayWithoutSession(key, datagram, index);
         } else {
-            refuse(key, limit, null);
+            refuse(key, datagram, limit, null);
         }
     }
 
-    private void refuse(SessionKey key, RejectionCause cause, @Nullable String detail) {
+    private void refuse(SessionKey key, ByteBuf datagram, RejectionCause cause, @Nullable String detail) {
+        context.callbacks.onRefused(key.source(), cause, datagram.readableBytes());
         context.callbacks.onDropped(new DatagramDrop(null, key.source(), cause, 1, detail));
     }
 
@@ -305,6 +307,18 @@ public final class DatagramRelay {
         context.retiring.forEach(each -> each.close(false));
         context.retiring.clear();
         context.backlogs.unread.close();
+    }
+
+    /// Reports what the sessions have received since the last call, and shows `gauge` what waits.
+    public void tally(BacklogGauge gauge) {
+        context.loop.beginEvent();
+        for (var session : sessions.all()) {
+            session.tally();
+            if (session.forwarder != null) {
+                session.forwarder.backlog.measure(gauge);
+            }
+        }
+        shared.values().forEach(each -> each.measure(gauge));
     }
 
     /// What the open sessions have relayed so far.

@@ -60,6 +60,8 @@ final class DatagramSession implements DatagramSink.Content {
     private int moves;
     private int uncountedDatagrams;
     private long uncountedBytes;
+    private long talliedDatagrams;
+    private long talliedBytes;
 
     /// @param key its source must be the one that was authorised last
     DatagramSession(DatagramRelayContext context, SessionKey key, boolean ownSocket) {
@@ -236,6 +238,12 @@ final class DatagramSession implements DatagramSink.Content {
         }
     }
 
+    void tally() {
+        context.callbacks.onReceived(key.source(), datagrams - talliedDatagrams, bytesIn - talliedBytes);
+        talliedDatagrams = datagrams;
+        talliedBytes = bytesIn;
+    }
+
     boolean isEstablished() {
         return established;
     }
@@ -312,6 +320,7 @@ final class DatagramSession implements DatagramSink.Content {
     /// @param cause null for a normal end, for which it must not be busy
     void end(@Nullable RejectionCause cause) {
         count();
+        tally();
         if (forwarder != null) {
             forwarder.close(cause == null ? RejectionCause.IDLE_TIMEOUT : cause);
         }

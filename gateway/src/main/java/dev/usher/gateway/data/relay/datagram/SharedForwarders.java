@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
@@ -113,5 +114,10 @@ final class SharedForwarders implements SharedSinks {
 
     private void updateTurns() {
         turns.setReceivers(endpoints, directors::share);
+    }
+
+    @Override
+    public void measure(BacklogGauge gauge) {
+        all().forEach(each -> each.backlog.measure(gauge));
     }
 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 
 /// The sockets or connections of one route, for the sources that have no socket of their own. *Confined to one event
@@ -27,4 +28,6 @@ interface SharedSinks {
 
     /// Spools what it holds, or drops that for `cause`. No other call may follow.
     void close(RejectionCause cause);
+
+    void measure(BacklogGauge gauge);
 }

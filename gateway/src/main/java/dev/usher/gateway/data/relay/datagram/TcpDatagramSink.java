@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramSource;
 import dev.usher.gateway.data.delivery.DirectorSelector;
@@ -74,5 +75,10 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
     @Override
     public void close(RejectionCause cause) {
         connections.close();
+    }
+
+    @Override
+    public void measure(BacklogGauge gauge) {
+        connections.measure(gauge);
     }
 }

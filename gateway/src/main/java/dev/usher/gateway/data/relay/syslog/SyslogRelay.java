@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.BatchOrigins;
 import dev.usher.gateway.data.delivery.MessageAccounting;
@@ -441,5 +442,9 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             paced.place.leave();
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }
+    }
+
+    public void measure(BacklogGauge gauge) {
+        backlogs.measure(gauge);
     }
 }

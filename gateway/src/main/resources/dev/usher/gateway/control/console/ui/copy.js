@@ -30,6 +30,6 @@ export const secretField = (label, value, more) => html`
 export const newTokenNotice = ({ name, value }, onSaved) =>
   notice(
     'warn',
-    html`<strong>Copy the token ${name} now.</strong> Usher keeps only its hash and cannot show it again.`,
+    html`<strong>Copy this token now.</strong> Its name is “${name}”. Usher keeps only its hash and cannot show it again.`,
     secretField(`Token ${name}`, value, button('I have saved it', onSaved, 'quiet')),
   );

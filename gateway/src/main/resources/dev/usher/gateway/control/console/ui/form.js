@@ -217,7 +217,7 @@ export function typeChoice(form, onChange, withPool) {
       <div class="options">
         ${choice('managed', 'Managed', 'Usher sends the configuration to each Director')}
         ${choice('self_managed', 'Self-managed', 'You download the file and install it yourself')}
-        ${withPool ? choice('pool', 'Pool', 'Any number of collectors, without sidecars') : nothing}
+        ${withPool ? choice('pool', 'Pool', '1 to 64 collectors, without sidecars') : nothing}
       </div>
     </fieldset>
   `;

@@ -24,8 +24,9 @@ const METRICS = {
   connections: { label: 'Connections', note: 'to Directors', values: (series) => series.connections },
 };
 
-/** The step under the pointer, or chosen with the arrow keys. */
+/** The step under the pointer, or chosen with the arrow keys, and the label of its chart. */
 let inspected = null;
+let inspectedLabel;
 
 function choose(chart) {
   setQuery({ chart });
@@ -84,8 +85,10 @@ function coverage({ gateways, missing_gateways: missing, store_unavailable: alon
   return missing.length ? `${counted}. No current figures from ${listing(missing)}` : counted;
 }
 
-function chart(plot) {
-  const { label, format, total, parts, start, end } = plot;
+/** A part has `name` and `values`, and may have a `colour` and a `note` for the legend. `totalName` names the line. */
+export function chart(plot) {
+  const { label, format, total, start, end } = plot;
+  const parts = plot.parts.map((part, index) => ({ colour: hue(index), ...part }));
   const last = total.length - 1;
   const highest = Math.max(
     ...total,
@@ -99,6 +102,7 @@ function chart(plot) {
 
   const inspect = (index) => {
     inspected = index === null ? null : Math.min(last, Math.max(0, index));
+    inspectedLabel = label;
     redraw();
   };
   const onPointer = ({ clientX, currentTarget }) => {
@@ -126,10 +130,10 @@ function chart(plot) {
         <svg aria-hidden="true">
           <g class="grid">${levels.map((level) => svg`<line x2="100%" y1=${y(level)} y2=${y(level)}/>`)}</g>
           <svg class="layers" y=${PLOT.top} height=${PLOT.height} viewBox="0 0 100 100" preserveAspectRatio="none">
-            ${layers.map((layer) => svg`<path class="layer" d="${linePath(layer.tops, maximum)}V100H0Z"/>`)}
+            ${layers.map((layer) => svg`<path class="layer" .style=${paint(layer)} d="${linePath(layer.tops, maximum)}V100H0Z"/>`)}
             ${
               plot.lines
-                ? parts.map((part) => svg`<path class="stroke" d=${linePath(part.values, maximum)}/>`)
+                ? parts.map((part) => svg`<path class="stroke" .style=${paint(part)} d=${linePath(part.values, maximum)}/>`)
                 : nothing
             }
             <path class="stroke total" d=${linePath(total, maximum)} />
@@ -147,11 +151,20 @@ function chart(plot) {
             (tick) => svg`<text x="${x(tick)}%" y=${y(0) + 18} text-anchor="middle">${clock(tick)}</text>`,
           )}
         </svg>
-        <div aria-live="polite">${inspected === null || inspected > last ? nothing : readout(plot, inspected)}</div>
+        <div aria-live="polite">${inspected === null || inspected > last || inspectedLabel !== label ? nothing : readout(plot, inspected)}</div>
       </div>
+      <ul class="legend" aria-label="Legend">
+        <li><i class="total"></i>${plot.totalName ?? (parts.length ? 'All Directors' : label)}</li>
+        ${parts.map((part) => html`<li><i .style=${paint(part)}></i>${part.name} ${part.note}</li>`)}
+      </ul>
     </div>
   `;
 }
+
+/** Turns by the golden angle, so that neighbours differ however many there are. */
+const hue = (index) => `oklch(${index % 2 ? 0.72 : 0.6} 0.12 ${(250 - index * 137.5) % 360})`;
+
+const paint = ({ colour }) => `--part: ${colour}`;
 
 /** Adds to each part its upper edge; the first part lies on top. */
 const stack = (parts) =>
@@ -195,9 +208,10 @@ function roundUp(value) {
   return magnitude * [1.2, 1.6, 2, 3, 4, 6, 8, 10].find((factor) => factor * magnitude >= least);
 }
 
-/** Up to five whole minutes. */
+/** Up to five whole minutes, or hours. */
 function ticks(start, end) {
-  const gap = Math.ceil((end - start) / 5 / 60_000) * 60_000;
+  const unit = end - start > 3_600_000 ? 3_600_000 : 60_000;
+  const gap = Math.ceil((end - start) / 5 / unit) * unit;
   const instants = [];
   for (let instant = Math.ceil(start / gap) * gap; instant < end - (end - start) / 30; instant += gap)
     instants.push(instant);

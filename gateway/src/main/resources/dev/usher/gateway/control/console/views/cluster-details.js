@@ -73,8 +73,8 @@ function directorTable(cluster, traffic, rollout) {
     ['Name', ({ name }) => (can('DIRECTOR_READ') ? link('directors', name) : name)],
     ['Health', health, 'grow'],
     !pool && [
-      'Connection',
-      ({ connection }) => (connection === 'connected' ? muted('Connected') : 'Not connected'),
+      'Sidecar',
+      ({ connection }) => (connection === 'connected' ? muted('Sidecar online') : 'Sidecar offline'),
       'wide-only',
     ],
     [pool ? 'Address' : 'Sidecar address', address, 'wide-only'],

@@ -11,6 +11,14 @@ import { actionsMenu, openDialog, perform, toast } from '../ui/overlays.js';
 
 const STATES = { active: 'Active', silent: 'Silent', not_seen: 'Not seen' };
 const SEVERITIES = { active: 'ok', silent: 'warning', not_seen: 'waiting' };
+const ORDERS = {
+  '': 'Silent first',
+  rate: 'Most messages/s first',
+  byte_rate: 'Most bytes/s first',
+  messages: 'Most messages first',
+  bytes: 'Most bytes first',
+  last_seen: 'Last seen first',
+};
 const ABSENT = html`<span class="muted absent">–</span>`;
 
 const COLUMNS = [
@@ -22,16 +30,18 @@ const COLUMNS = [
   ['Sends to', destination, 'line wraps'],
   ['Messages', ({ account }) => (account?.messages ? number(account.messages) : ABSENT), 'number line labelled'],
   ['Bytes', ({ account }) => (account ? size(account.bytes) : ABSENT), 'number wide-only'],
+  ['Rate', rate, 'number line labelled'],
   ['Last seen', lastSeen, 'number line labelled'],
   ['Actions', (row) => actionsMenu(actions(row), row.name ?? row.address), 'menu'],
 ];
 
 export function deviceList() {
-  const list = new PagedList('/devices', 'Device', ['search', 'state', 'listener', 'cluster', 'director']);
+  const list = new PagedList('/devices', 'Device', ['search', 'state', 'listener', 'cluster', 'director', 'sort']);
   list.source = '/device-accounts';
   const rows = (result) => html`
     <div class="filters" role="search">
       ${searchBox('Search Devices')} ${filterSelect('State', 'state', STATES)} ${listenerFilter()}
+      ${filterSelect('Order', 'sort', ORDERS)}
       ${list.summary(result, silentLink(result))}
     </div>
     ${result.items.length ? table('Devices', list.steadyRows(result), COLUMNS, 'devices') : list.nothingFound()}
@@ -72,7 +82,7 @@ const silentLink = ({ silent }) =>
     ? html`, <a href=${urlWith({ state: 'silent', cursor: null })}>${number(silent)} silent</a>`
     : nothing;
 
-const origin = ({ gateway }) => html`<p class="hint source">Traffic is that of gateway ${gateway} since its start.</p>`;
+const origin = ({ gateway }) => html`<p class="hint source">Traffic is that of gateway ${gateway} since its start. Agents are among the <a href="/senders">top senders</a>.</p>`;
 
 const limitNotice = () =>
   notice(
@@ -87,6 +97,11 @@ function stateCell({ state, account, address }) {
       ? `Usual gap: ${duration(Math.max(1000, account.usual_gap_ms))}`
       : !account && !address && 'Has no address';
   return html`${status(SEVERITIES[state], STATES[state])} ${why ? html`<p class="why">${why}</p>` : nothing}`;
+}
+
+function rate({ account }) {
+  if (!account?.bytes_per_second) return ABSENT;
+  return html`${number(account.messages_per_second)}/s <p class="hint">${size(account.bytes_per_second)}/s</p>`;
 }
 
 function lastSeen({ account }) {

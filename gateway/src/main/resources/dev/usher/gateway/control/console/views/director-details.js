@@ -1,6 +1,6 @@
 // One Director: its state, its traffic, and a new enrolment key.
 import { can, get, send } from '../api.js';
-import { address, isPool, TYPES, words } from '../format.js';
+import { address, isPool, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { clusterOf, directorActions, servicesText } from '../parts/director-actions.js';
@@ -44,7 +44,7 @@ export function directorDetails(name) {
       </div>
       ${facts({
         Status: director.enabled ? 'Enabled' : 'Disabled',
-        ...(!isPool(director) && { Connection: words(director.connection) }),
+        ...(!isPool(director) && { Sidecar: director.connection === 'connected' ? 'Online' : 'Offline' }),
         Cluster: clusterOf(director),
         Type: TYPES[director.type],
         Address: address(director),

@@ -7,7 +7,7 @@ import { conditionCell, link, table } from '../ui/elements.js';
 import { filterSelect, PagedList, RequestRates, searchBox, STATUSES } from '../ui/list.js';
 import { actionsMenu } from '../ui/overlays.js';
 
-const CONNECTIONS = { connected: 'Connected', not_connected: 'Not connected' };
+const CONNECTIONS = { connected: 'Sidecar online', not_connected: 'Sidecar offline' };
 
 export function directorList() {
   const list = new PagedList(

@@ -1,6 +1,6 @@
 // The gateways that share the store, and one of them with its listeners.
 import { ApiError, get } from '../api.js';
-import { listing, number, sum, time } from '../format.js';
+import { listing, number, sentence, sum, time } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { spoolCondition, spoolSection } from '../parts/backlog.js';
 import { listenerSection } from '../parts/listener.js';
@@ -20,6 +20,7 @@ import { conditionCell, conditionNotice, conditionStatus, facts, link, muted, no
  * @property {?string} [reload_problem]
  * @property {Listener[]} [listeners]
  * @property {import('../parts/backlog.js').Spool[]} [spools]
+ * @property {{state: string, severity: string, text: string}} [verdict]
  */
 
 const ONLY_THIS_ONE = 'Other gateways cannot be shown while the database does not answer.';
@@ -82,17 +83,21 @@ function started(gateway) {
 }
 
 /** @param {Gateway} gateway */
-function condition({ state, last_seen_at: since, listeners, spools, failed_checks: failed, reload_problem: rejected }) {
+function condition(gateway) {
+  const { state, last_seen_at: since, listeners, spools, failed_checks: failed, reload_problem: rejected } = gateway;
+  const verdict = gateway.verdict && { ...gateway.verdict, reason: sentence(gateway.verdict.text) };
   if (state === 'silent') {
     const reason = 'It has stopped, or cannot reach the database. This is what it last reported.';
     return { state, severity: 'warning', since, reason };
   }
   if (!listeners) return { state, severity: 'ok', reason: 'No report: it is starting, or of an older release.' };
   if (failed?.length) return { state: 'not_ready', severity: 'error', reason: `It fails ${listing(failed)}.` };
+  if (verdict?.severity === 'error') return verdict;
   const certificates = listeners.flatMap((listener) => listener.certificates);
   if (certificates.some(({ expired }) => expired)) return { state: 'certificate_expired', severity: 'error' };
   const backlog = spoolCondition(spools ?? []);
   if (backlog?.severity === 'error') return backlog;
+  if (verdict?.severity === 'warning') return verdict;
   if (rejected) return { state: 'file_rejected', severity: 'warning', reason: 'What it loaded before still applies.' };
   if (certificates.some(({ expiring }) => expiring)) return { state: 'certificate_expiring', severity: 'warning' };
   return backlog ?? { state, severity: 'ok' };

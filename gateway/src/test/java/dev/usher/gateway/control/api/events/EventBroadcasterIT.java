@@ -79,6 +79,7 @@ class EventBroadcasterIT {
                 new SnapshotHolder(),
                 List::of,
                 () -> TrafficHistory.empty(0),
+                List::of,
                 storeAccess,
                 ticker));
     }

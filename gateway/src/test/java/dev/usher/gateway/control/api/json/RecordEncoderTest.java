@@ -9,7 +9,6 @@ import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
 import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.condition.Condition;
-import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.TrafficSum;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.explain.Explanation;
@@ -18,6 +17,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.gateway.testkit.FixedOverview;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -96,9 +96,7 @@ class RecordEncoderTest {
         assertKeys(TrafficLedger.Messages.NONE, "received handed_over failed possibly_duplicated");
         assertKeys(new RuleViolation("", RuleViolation.Code.MISSING, ""), "pointer code detail");
         assertKeys(new ConfigurationLoadStatus(0, null), "loaded_at reload_problem");
-        assertKeys(
-                new GatewayReport("", 0, List.of(), null, List.of(), List.of()),
-                "version started_at failed_checks reload_problem listeners spools");
+        assertKeys(FixedOverview.emptyReport(""), "version started_at failed_checks reload_problem listeners spools");
         assertKeys(new TrafficSum.Coverage(List.of(), List.of(), false), "gateways missing_gateways store_unavailable");
     }
 

@@ -10,9 +10,13 @@ import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 /// Lists what each source address has sent to this gateway, together with the registered Devices. *Thread-safe.*
 public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependencies dependencies) {
@@ -24,16 +28,37 @@ public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependenci
     private static final List<String> STATES =
             List.of(DeviceListItem.ACTIVE, DeviceListItem.SILENT, DeviceListItem.NOT_SEEN);
 
+    private static final Map<String, ToDoubleFunction<DeviceStatus>> FIGURES = new TreeMap<>(Map.of(
+            "rate",
+            each -> each.rate().messages(),
+            "byte_rate",
+            each -> each.rate().bytes(),
+            "messages",
+            DeviceStatus::messages,
+            "bytes",
+            DeviceStatus::bytes,
+            "last_seen",
+            DeviceStatus::lastSeenEpochMillis));
+
     private record Counts(String gateway, long silent, long notTracked, long replaced) {}
 
     public ApiOperation operation() {
         var mayRead = OperationAccessRule.of(Permission.DEVICE_READ);
         return ApiOperation.get("/device-accounts", mayRead, reader.readHandler(this::list))
-                .withPages(ApiListFilter.SEARCH, STATE, DEVICE, LISTENER, ApiListFilter.CLUSTER, DIRECTOR);
+                .withPages(
+                        ApiListFilter.SEARCH,
+                        STATE,
+                        DEVICE,
+                        LISTENER,
+                        ApiListFilter.CLUSTER,
+                        DIRECTOR,
+                        ApiListFilter.SORT);
     }
 
     private JsonResponse list(ApiRequest request, InventoryReader.InventoryView view) {
         var filter = filter(request);
+        var sort = request.oneOf(ApiListFilter.SORT, FIGURES.keySet());
+        var figure = sort == null ? null : FIGURES.get(sort);
         var listeners = dependencies.devices().get();
         var items = DeviceListItem.join(view.copy().devices(), listeners).stream()
                 .filter(filter)
@@ -46,7 +71,10 @@ public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependenci
                 listeners.stream().mapToLong(ListenerDevices::notTracked).sum(),
                 listeners.stream().mapToLong(ListenerDevices::replaced).sum());
         return CursorPagination.of(request)
-                .sortedPage(items, DeviceListItem::sortKey, DeviceListItem::toResponse)
+                .sortedPage(
+                        items,
+                        item -> figure == null ? item.sortKey() : item.sortKey(figure),
+                        DeviceListItem::toResponse)
                 .with(counts);
     }
 

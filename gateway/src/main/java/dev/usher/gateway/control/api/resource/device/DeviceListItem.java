@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /// One row of the list of Device accounts: an account, a registered Device, or both if they have the same address.
@@ -47,7 +48,9 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
             long messages,
             int connections,
             long lastSeenEpochMillis,
-            @Nullable Long usualGapMillis) {}
+            @Nullable Long usualGapMillis,
+            double messagesPerSecond,
+            double bytesPerSecond) {}
 
     /// An item for each account, and one for each Device without any.
     static List<DeviceListItem> join(List<DeviceRow> devices, List<ListenerDevices> listeners) {
@@ -110,6 +113,12 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
         return (state().equals(SILENT) ? "0" : "1") + identity + " " + listener();
     }
 
+    /// Orders by a figure of the account, the highest first.
+    String sortKey(ToDoubleFunction<DeviceStatus> figure) {
+        long order = account == null ? -1 : Long.MAX_VALUE - Double.doubleToLongBits(figure.applyAsDouble(account));
+        return HexFormat.of().toHexDigits(order) + sortKey();
+    }
+
     Record toResponse() {
         var id = (device == null ? address() : name()) + (account == null ? "" : "/" + listener());
         var identity = device != null ? device : new Unregistered(null, null, address(), null, null);
@@ -130,6 +139,8 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
                 account.messages(),
                 account.connections(),
                 account.lastSeenEpochMillis(),
-                usualGap == null ? null : usualGap.toMillis());
+                usualGap == null ? null : usualGap.toMillis(),
+                account.rate().messages(),
+                account.rate().bytes());
     }
 }

@@ -21,6 +21,9 @@ public interface ExchangeRecorder {
     /// Adds to the traffic of the exchange's token, and returns whether that is above its limit now.
     boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes);
 
+    /// Counts what an open exchange has brought so far for its sender.
+    default void onOpen(ExchangeSummary summary, long bytesIn) {}
+
     /// Counts and logs an ended exchange.
     void onEnded(ExchangeSummary summary);
 

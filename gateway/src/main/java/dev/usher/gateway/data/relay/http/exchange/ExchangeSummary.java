@@ -5,7 +5,9 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RequestSpan;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
@@ -37,6 +39,7 @@ public final class ExchangeSummary {
     private final long startedNanos;
     private final long headCompleteNanos;
     private final boolean grpc;
+    private final boolean announcedBody;
 
     private @Nullable String requestId;
     private @Nullable DirectorChoice choice;
@@ -45,8 +48,7 @@ public final class ExchangeSummary {
     @Nullable
     AuthenticatedExchange authenticated;
 
-    @Nullable
-    RoutedExchange rejectedRoute;
+    StageResult.@Nullable Rejected<?> rejected;
 
     @Nullable
     RejectionCause cause;
@@ -80,6 +82,7 @@ public final class ExchangeSummary {
     boolean eventStream;
 
     private int retries;
+    private long takenBytes;
 
     /// Null until the exchange is authorised.
     private @Nullable TrafficCounters traffic;
@@ -93,6 +96,7 @@ public final class ExchangeSummary {
         this.startedNanos = startedNanos;
         this.headCompleteNanos = headCompleteNanos;
         this.grpc = request.isGrpc;
+        this.announcedBody = request.contentLength > 0;
     }
 
     private static String protocol(HttpHead request, boolean usesTls) {
@@ -122,7 +126,38 @@ public final class ExchangeSummary {
 
     /// What is known of its route; null when it ended before its cluster was known.
     public @Nullable RoutedExchange routed() {
-        return authenticated == null ? rejectedRoute : authenticated.routed();
+        if (authenticated != null) {
+            return authenticated.routed();
+        }
+        return rejected == null ? null : rejected.routed();
+    }
+
+    /// The token that it has shown, if the cluster knows that one, valid or not.
+    public @Nullable Token token() {
+        if (authenticated != null) {
+            return authenticated.token();
+        }
+        return rejected == null ? null : rejected.token();
+    }
+
+    /// Returns the part of `total` that no earlier call has returned.
+    public long takeNewBytes(long total) {
+        long more = total - takenBytes;
+        takenBytes = total;
+        return more;
+    }
+
+    /// A Director may answer before it has got any of the body.
+    public boolean hasBody() {
+        return announcedBody || bytesIn > 0;
+    }
+
+    public boolean isCompleted() {
+        return completed;
+    }
+
+    public boolean namesTimeToWait() {
+        return namesTimeToWait;
     }
 
     /// Records a Director that could not be connected; another one may be tried.

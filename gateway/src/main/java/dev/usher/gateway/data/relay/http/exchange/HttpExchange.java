@@ -86,9 +86,9 @@ public final class HttpExchange extends RelayedExchange {
         }
         bodyBytesHere = bodyBytes;
         switch (unlessLooping(judge(false))) {
-            case StageResult.Rejected<AuthenticatedExchange>(var cause, var routed) -> {
-                summary.rejectedRoute = routed;
-                reject(cause);
+            case StageResult.Rejected<AuthenticatedExchange> rejected -> {
+                summary.rejected = rejected;
+                reject(rejected.cause());
             }
             case StageResult.Passed<AuthenticatedExchange>(var result) -> {
                 state = State.CONNECTING;
@@ -114,7 +114,7 @@ public final class HttpExchange extends RelayedExchange {
     /// A loop comes before other causes: on its way the request has lost its token and its source address.
     private StageResult<AuthenticatedExchange> unlessLooping(StageResult<AuthenticatedExchange> result) {
         var routed = switch (result) {
-            case StageResult.Rejected<AuthenticatedExchange>(var _, var known) -> known;
+            case StageResult.Rejected<AuthenticatedExchange>(var _, var known, var _) -> known;
             case StageResult.Passed<AuthenticatedExchange>(var passed) -> passed.routed();
         };
         return routed != null && stages().connection().loopMarks().hasLooped(request.head(), routed.route())

@@ -165,6 +165,11 @@ public abstract class RelayedExchange {
         }
     }
 
+    /// Counts an exchange that is open at the end of a step.
+    public void tally() {
+        stages().recorder().onOpen(summary, bytesFromClient());
+    }
+
     /// Only what has reached a Director counts, so that the retries of refused requests use up no allowance.
     private boolean countForToken() {
         var token = summary.director == null ? null : authenticated().token();
@@ -210,7 +215,7 @@ public abstract class RelayedExchange {
         var result = again
                 ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
                 : authoriser.authorise(source, request.head(), credential);
-        if (result instanceof StageResult.Rejected<?>(var cause, var _) && cause == RejectionCause.BAD_REQUEST) {
+        if (result instanceof StageResult.Rejected<?>(var cause, var _, var _) && cause == RejectionCause.BAD_REQUEST) {
             // The stages have no other rule with this cause.
             summary.detail = RequestRule.PARENT_SEGMENT.text;
         }
@@ -232,7 +237,7 @@ public abstract class RelayedExchange {
             return;
         }
         switch (judge(true)) {
-            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _) -> cut(cause);
+            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _, var _) -> cut(cause);
             case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorisedAgain(result);
         }
     }

@@ -1,0 +1,135 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.core.verdict.FigureFormat;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Formats an overview in at most 20 lines.
+final class StatusPrinter {
+    private static final int LINES_MAX = 20;
+    private static final int FINDINGS_MAX = 4;
+    private static final int NAMES_MAX = 4;
+    private static final List<@Nullable Object> HEADER = List.of(
+            "LISTENER", "COUNTS", "IN/S", "BYTES/S", "DELIVERED/S", "REFUSED/S", "LOST/S", "WAITING", "SPOOLED");
+
+    private StatusPrinter() {}
+
+    static String format(JsonObject overview, long nowMillis) {
+        var findings = AdminApiClient.objects(overview, "findings");
+        var lines = new ArrayList<String>();
+        findings.stream()
+                .limit(FINDINGS_MAX)
+                .forEach(each -> lines.addAll(
+                        finding(each, overview.getJsonArray("gateways").size() > 1)));
+        if (findings.size() > FINDINGS_MAX) {
+            lines.add(more(findings.size() - FINDINGS_MAX));
+        }
+        lines.add("");
+        var footer = new ArrayList<>(List.of(""));
+        if (overview.getValue("senders") instanceof JsonObject senders) {
+            footer.addAll(senders(senders, nowMillis));
+        }
+        footer.add(
+                "Gateways: " + names(overview.getJsonArray("gateways").stream().toList()));
+        lines.addAll(listeners(overview, LINES_MAX - lines.size() - footer.size()));
+        lines.addAll(footer);
+        return lines.stream().map(ControlCharacterEscaper::escapeLine).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static List<String> finding(JsonObject finding, boolean severalGateways) {
+        var state = finding.getString("state");
+        var gateways = finding.getJsonArray("gateways").stream().toList();
+        var others = gateways.size() > 1 ? "; also at " + names(gateways.subList(1, gateways.size())) : "";
+        var where = severalGateways && !state.equals("all_delivered") && !state.equals("stale")
+                ? " [" + gateways.getFirst() + others + "]"
+                : "";
+        var label = finding.getString("severity").equals("active")
+                ? "Note"
+                : state.replace('_', ' ').toUpperCase(Locale.ROOT);
+        var head = label + "  " + finding.getString("text") + where;
+        var next = finding.getString("next_step")
+                + (finding.getValue("sender") instanceof String sender
+                        ? " See: usher explain --recent --source " + sender
+                        : "");
+        return next.isEmpty() ? List.of(head) : List.of(head, "  " + next);
+    }
+
+    /// Those with findings come first, and then the busiest.
+    private static List<String> listeners(JsonObject overview, int linesMax) {
+        var troubled = AdminApiClient.objects(overview, "findings").stream()
+                .map(each -> each.getValue("listener"))
+                .toList();
+        var all = AdminApiClient.objects(overview, "listeners");
+        int shown = all.size() < linesMax ? all.size() : linesMax - 2;
+        var first = all.stream()
+                .sorted(Comparator.<JsonObject, Boolean>comparing(each -> !troubled.contains(each.getValue("name")))
+                        .thenComparing(each -> -rate(each, "in", "count")))
+                .limit(shown)
+                .sorted(Comparator.comparing(each -> each.getString("name")))
+                .toList();
+        var table = TextTable.format(HEADER, new JsonArray(first), StatusPrinter::row)
+                .lines();
+        return Stream.concat(table, shown < all.size() ? Stream.of(more(all.size() - shown)) : Stream.empty())
+                .toList();
+    }
+
+    private static List<@Nullable Object> row(JsonObject listener) {
+        var cells = new ArrayList<@Nullable Object>(TextTable.values(listener, "name", "unit"));
+        cells.add(FigureFormat.number(rate(listener, "in", "count")));
+        cells.add(DeviceAccountPrinter.size((long) rate(listener, "in", "bytes")));
+        Stream.of("delivered", "refused", "lost")
+                .forEach(key -> cells.add(FigureFormat.number(rate(listener, key, "count"))));
+        Stream.of("waiting", "spooled").forEach(key -> cells.add(FigureFormat.number(listener.getDouble(key))));
+        return cells;
+    }
+
+    private static double rate(JsonObject listener, String part, String measure) {
+        return listener.getJsonObject("per_second").getJsonObject(part).getDouble(measure);
+    }
+
+    private static List<String> senders(JsonObject senders, long nowMillis) {
+        var top = AdminApiClient.items(senders).stream()
+                .map(each -> "%s (%s/s to %s)"
+                        .formatted(
+                                TopCommand.sender(each, "name"),
+                                FigureFormat.number(each.getDouble("count")),
+                                each.getString("listener")))
+                .toList();
+        var silent = AdminApiClient.objects(senders, "silent").stream()
+                .map(each -> "%s (for %s at %s)"
+                        .formatted(
+                                TopCommand.sender(each, "address"),
+                                TopCommand.silence(each, nowMillis),
+                                each.getString("listener")))
+                .toList();
+        long unlisted = senders.getLong("silent_total") - silent.size();
+        return List.of(
+                "Top senders: " + names(top),
+                "Gone silent: " + names(silent) + (unlisted > 0 ? " and " + unlisted + " more; see usher top" : ""));
+    }
+
+    private static String names(List<?> names) {
+        return names.isEmpty()
+                ? "none"
+                : names.stream()
+                        .limit(NAMES_MAX)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(
+                                ", ",
+                                "",
+                                names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
+    }
+
+    private static String more(int count) {
+        return "and " + count + " more; -o json has all";
+    }
+}

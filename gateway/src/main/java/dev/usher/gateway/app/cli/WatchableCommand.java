@@ -1,0 +1,62 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import picocli.CommandLine.Option;
+
+/// A command that prints the present figures of the gateways, once or every two seconds.
+abstract class WatchableCommand extends ApiCommand {
+    private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
+    private static final int FAILED_POLLS_MAX = 150;
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Prints again every 2 s, until Ctrl-C; JSON as one line each time.")
+    private boolean watch;
+
+    abstract JsonObject read() throws IOException;
+
+    abstract String text(JsonObject figures);
+
+    int exitCode(JsonObject figures) {
+        return 0;
+    }
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        var figures = read();
+        if (!watch) {
+            print(figures, this::text);
+            return exitCode(figures);
+        }
+        printAgain(figures);
+        int failures = 0;
+        while (!out().checkError()) {
+            context().sleeper().sleep(ListenerFigures.STEP);
+            try {
+                printAgain(read());
+                failures = 0;
+            } catch (IOException problem) {
+                if (!WaitCommand.isOutage(problem) || ++failures > FAILED_POLLS_MAX) {
+                    throw problem;
+                }
+                if (failures == 1) {
+                    note(problem.getMessage() + "; the figures above are old, trying again");
+                }
+            }
+        }
+        return 0;
+    }
+
+    private void printAgain(JsonObject figures) {
+        if (format == Format.JSON) {
+            out().println(ControlCharacterEscaper.escapeLine(figures.encode()));
+            return;
+        }
+        var gap = context().terminal().console() == null ? "\n" : CLEAR_SCREEN;
+        out().print(format == Format.YAML ? "---\n" : gap);
+        print(figures, this::text);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.usher.gateway.control.overview;
+
+import dev.usher.gateway.control.report.GatewayDirectory;
+import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.GatewayReportRows;
+import dev.usher.gateway.control.store.GatewayReportRows.OverviewRow;
+import dev.usher.gateway.core.verdict.HistorySpan;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// What the gateways on the store have reported at one moment, and which of them have not.
+///
+/// @param verdicts of the processes that run, and of those that stopped in the last minute
+/// @param stale for each gateway without current figures, why it has none
+/// @param others the one further part that was asked for, of all other processes
+public record EstateOverviews(
+        LocalGateway local,
+        Map<GatewayInstance, JsonObject> verdicts,
+        Map<String, String> stale,
+        List<OverviewRow> others,
+        boolean storeUnavailable) {
+    private static final long AGE_MILLIS_MAX =
+            OverviewWriter.REFRESH_INTERVAL.plusSeconds(15).toMillis();
+
+    /// Whose figures a response has.
+    public record Coverage(List<String> gateways, List<String> staleGateways, boolean storeUnavailable) {}
+
+    public static EstateOverviews alone(LocalGateway local, boolean storeUnavailable) {
+        return new EstateOverviews(
+                local,
+                new LinkedHashMap<>(Map.of(local.instance(), OverviewParts.verdict(local.overview(), false))),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                storeUnavailable);
+    }
+
+    /// Fails if a shared store is unavailable, as does [#withSenders].
+    ///
+    /// @param span null for no history
+    public static CompletableFuture<EstateOverviews> withHistory(LocalGateway local, @Nullable HistorySpan span) {
+        return read(
+                local,
+                rows -> span == null
+                        ? List.of()
+                        : rows.overviews(span.code, Duration.ofMillis(span.stepMillis * span.steps)));
+    }
+
+    public static CompletableFuture<EstateOverviews> withSenders(LocalGateway local) {
+        return read(local, rows -> rows.overviews(OverviewParts.SENDERS, Duration.ofMillis(AGE_MILLIS_MAX)));
+    }
+
+    private static CompletableFuture<EstateOverviews> read(
+            LocalGateway local, Function<GatewayReportRows, List<OverviewRow>> part) {
+        var store = local.sharedStore();
+        if (store == null) {
+            return CompletableFuture.completedFuture(alone(local, false));
+        }
+        return store.read(transaction -> {
+            var estate = alone(local, false);
+            estate.addOthers(transaction.gatewayReports());
+            part.apply(transaction.gatewayReports()).stream()
+                    .filter(row -> !row.gateway().equals(local.instance()))
+                    .forEach(estate.others::add);
+            return estate;
+        });
+    }
+
+    private void addOthers(GatewayReportRows rows) {
+        var expected = new HashMap<GatewayInstance, Boolean>();
+        for (var heartbeat : new GatewayDirectory(local).otherHeartbeats(rows)) {
+            expected.put(heartbeat.gateway(), GatewayDirectory.isRunning(heartbeat));
+        }
+        for (var row : rows.overviews(OverviewParts.VERDICT, GatewayDirectory.LISTED_TIME.multipliedBy(2))) {
+            var verdict = new JsonObject(row.content());
+            boolean stopped = verdict.getBoolean("stopped");
+            boolean current =
+                    row.ageMillis() < AGE_MILLIS_MAX && (stopped || expected.getOrDefault(row.gateway(), false));
+            if (current) {
+                verdicts.put(row.gateway(), verdict);
+            }
+            if (current || stopped) {
+                expected.remove(row.gateway());
+            }
+        }
+        expected.forEach((gateway, running) -> stale.put(
+                gateway.name(),
+                running ? "is starting, or of an older release" : "has died, or cannot reach the store"));
+    }
+
+    boolean isRunning(GatewayInstance gateway) {
+        var verdict = verdicts.get(gateway);
+        return verdict != null && !verdict.getBoolean("stopped");
+    }
+
+    Coverage coverage() {
+        return new Coverage(
+                verdicts.keySet().stream()
+                        .filter(this::isRunning)
+                        .map(GatewayInstance::name)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                List.copyOf(stale.keySet()),
+                storeUnavailable);
+    }
+}

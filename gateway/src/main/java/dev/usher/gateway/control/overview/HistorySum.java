@@ -1,0 +1,92 @@
+package dev.usher.gateway.control.overview;
+
+import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.core.verdict.ListenerFlow;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/// Adds up the histories of all processes, also of those that have ended. *Not thread-safe.*
+final class HistorySum {
+    /// For so many steps the last rate of a running gateway stands for what it has not stored yet.
+    private static final int LATE_STEPS_MAX = 2;
+
+    private static final List<String> NAMES = List.of("in", "delivered", "waiting", "spooled", "refused", "lost");
+
+    private final HistorySpan span;
+    private final long endMillis;
+    private final long lastStep;
+    private final Map<String, Map<Long, ListenerFlow>> rates = new HashMap<>();
+    private final Map<String, ListenerFlow> totals = new HashMap<>();
+
+    /// @param total of the whole span
+    /// @param perSecond by the components of a [ListenerFlow]
+    record OfListener(long endEpochMillis, long stepSeconds, ListenerFlow total, Map<String, Series> perSecond) {}
+
+    /// The oldest step comes first.
+    record Series(List<Double> count, List<Double> bytes) {}
+
+    HistorySum(EstateOverviews estate, HistorySpan span) {
+        var overview = estate.local().overview();
+        this.span = span;
+        this.endMillis = overview.measuredEpochMillis();
+        this.lastStep = (endMillis - 1) / span.stepMillis;
+        add(OverviewParts.history(overview, span, false), true);
+        estate.others().forEach(row -> add(new JsonObject(row.content()), estate.isRunning(row.gateway())));
+    }
+
+    private void add(JsonObject history, boolean running) {
+        long openMillis = running ? history.getLong("end") : 0;
+        for (var listener : history.getJsonObject("listeners")) {
+            for (var step : (JsonObject) listener.getValue()) {
+                add(
+                        listener.getKey(),
+                        Long.parseLong(step.getKey()),
+                        OverviewParts.flow((JsonArray) step.getValue()),
+                        openMillis);
+            }
+        }
+    }
+
+    private void add(String listener, long step, ListenerFlow flow, long openMillis) {
+        if (step <= lastStep - span.steps || step > lastStep) {
+            return;
+        }
+        boolean open = step == (openMillis - 1) / span.stepMillis;
+        var rate = flow.times(
+                1000.0 / Math.min(span.stepMillis, (open ? openMillis : endMillis) - step * span.stepMillis));
+        totals.merge(listener, flow, ListenerFlow::plus);
+        for (int late = 0; late <= (open ? LATE_STEPS_MAX : 0); late++) {
+            rates.computeIfAbsent(listener, _ -> new HashMap<>()).merge(step + late, rate, ListenerFlow::plus);
+        }
+    }
+
+    OfListener of(String listener) {
+        var steps = rates.getOrDefault(listener, Map.of());
+        var amounts = LongStream.rangeClosed(lastStep - span.steps + 1, lastStep)
+                .mapToObj(step ->
+                        steps.getOrDefault(step, ListenerFlow.IDLE).times(1).amounts())
+                .toList();
+        var series = new LinkedHashMap<String, Series>();
+        IntStream.range(0, NAMES.size())
+                .forEach(i -> series.put(
+                        NAMES.get(i),
+                        new Series(
+                                amounts.stream()
+                                        .map(each -> each.get(i).count())
+                                        .toList(),
+                                amounts.stream()
+                                        .map(each -> each.get(i).bytes())
+                                        .toList())));
+        return new OfListener(
+                endMillis,
+                span.stepMillis / 1000,
+                totals.getOrDefault(listener, ListenerFlow.IDLE).times(1),
+                series);
+    }
+}

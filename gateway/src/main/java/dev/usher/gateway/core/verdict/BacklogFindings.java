@@ -1,0 +1,154 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.ListenerFigures.Step;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Says why messages of one listener wait in memory or in its spool, and for how long there is room.
+///
+/// @param down its clusters that have neither a Director nor a fallback
+record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
+    Stream<Finding> all() {
+        var spool = listener.spool();
+        if (spool == null || spool.state() == SpoolBacklog.State.EMPTY) {
+            return holding();
+        }
+        return spool.state() == SpoolBacklog.State.HOLDING
+                ? Stream.of(spooling(spool))
+                : Stream.concat(Stream.of(ofUnusable(spool, subject(listener.clusters()), rate())), holding());
+    }
+
+    private Stream<Finding> holding() {
+        var now = listener.steps().getLast();
+        // A failover holds messages for a moment.
+        if (now.held().isEmpty()
+                || down.isEmpty() && listener.last(2).getFirst().held().isEmpty()) {
+            return Stream.empty();
+        }
+        ToDoubleFunction<Step> fill = step -> step.held().values().stream().reduce(0.0, Math::max);
+        boolean full = fill.applyAsDouble(now) >= 1;
+        var seconds = secondsUntil(1, fill);
+        var effect = "holding " + listener.unit().of(now.waiting()) + " in memory"
+                + (full ? ", with no room for more" : forecast(seconds));
+        return Stream.of(new Finding(
+                Finding.State.HOLDING,
+                full ? Finding.Severity.ERROR : Finding.Severity.WARNING,
+                subject(listener.clusters().stream()
+                        .filter(now.held()::containsKey)
+                        .toList()),
+                words(effect),
+                rate(),
+                listener.unit(),
+                seconds));
+    }
+
+    private Finding spooling(SpoolBacklog spool) {
+        var seconds = secondsUntil(spool.sizeBytes(), Step::spoolBytes);
+        var messages = listener.unit().of(spool.messages());
+        var flow = listener.presentFlow();
+        var toEmpty = spool.secondsToEmpty();
+        boolean keepsUp = flow.delivered().count() >= 0.9 * rate()
+                && ListenerFigures.flowOf(listener.steps()).delivered().count() > 0;
+        if (down.isEmpty() && (toEmpty != null || keepsUp)) {
+            var words = new Finding.Words(
+                    "the spool of " + listener.name() + " is being replayed",
+                    messages + " left" + (toEmpty == null ? "" : ", for about " + FigureFormat.time(toEmpty)),
+                    "");
+            return new Finding(
+                    Finding.State.SPOOLING,
+                    Finding.Severity.ACTIVE,
+                    subject(listener.clusters()),
+                    words,
+                    flow.delivered().count(),
+                    listener.unit(),
+                    null);
+        }
+        return new Finding(
+                Finding.State.SPOOLING,
+                Finding.Severity.WARNING,
+                subject(listener.clusters()),
+                words("keeping " + messages + " safe in the spool" + forecast(seconds)),
+                rate(),
+                listener.unit(),
+                seconds);
+    }
+
+    /// For a spool that is full, faulty or without a listener.
+    static Finding ofUnusable(SpoolBacklog spool, Finding.Subject subject, double rate) {
+        var name = "the spool of " + spool.listener();
+        var effect = "it holds " + TrafficUnit.MESSAGES.of(spool.messages());
+        boolean orphaned = spool.state() == SpoolBacklog.State.ORPHANED;
+        Finding.Words words;
+        if (orphaned) {
+            words = new Finding.Words(
+                    "no listener replays " + name, effect, "Restore the listener, or delete " + spool.folder() + ".");
+        } else if (spool.fault() != null) {
+            words = new Finding.Words(name + " cannot use its disk", effect, "Mend the disk: " + spool.fault());
+        } else {
+            words = new Finding.Words(name + " is full", effect, "Bring a Director back, or raise spool.size.");
+        }
+        return new Finding(
+                Finding.State.SPOOLING,
+                orphaned ? Finding.Severity.WARNING : Finding.Severity.ERROR,
+                subject,
+                words,
+                rate,
+                TrafficUnit.MESSAGES,
+                orphaned ? null : 0L);
+    }
+
+    private double rate() {
+        var flow = listener.presentFlow();
+        return Math.max(0, flow.in().count() - flow.refused().count());
+    }
+
+    private String forecast(@Nullable Long seconds) {
+        return ", " + FigureFormat.number(rate()) + " come in a second"
+                + (seconds == null ? "" : ", room for about " + FigureFormat.time(seconds));
+    }
+
+    private Finding.Words words(String effect) {
+        return down.isEmpty()
+                ? new Finding.Words(
+                        "Directors of " + listener.name() + " do not keep up",
+                        effect,
+                        "Check whether they hang, are overloaded, or limit their connections.")
+                : new Finding.Words("no Director left for " + listener.name(), effect, TroubleWords.BRING_BACK);
+    }
+
+    private Finding.Subject subject(List<ClusterName> otherwise) {
+        var director = down.stream()
+                .flatMap(each -> each.directors().stream())
+                .map(DirectorStatus::director)
+                .findFirst();
+        return new Finding.Subject(
+                listener.name(),
+                down.isEmpty()
+                        ? otherwise
+                        : down.stream().map(ClusterFigures::name).toList(),
+                null,
+                null,
+                director.orElse(null));
+    }
+
+    /// By the growth of `level` since it last fell or was 0; null if it has not grown.
+    private @Nullable Long secondsUntil(double limit, ToDoubleFunction<Step> level) {
+        var levels = listener.steps().stream().mapToDouble(level).toArray();
+        int last = levels.length - 1;
+        int first = last;
+        while (first > 0 && levels[first - 1] > 0 && levels[first - 1] <= levels[first]) {
+            first--;
+        }
+        double growth = levels[last] - levels[first];
+        return growth <= 0
+                ? null
+                : Math.round(Math.max(0, limit - levels[last])
+                        / growth
+                        * ListenerFigures.secondsOf(listener.last(last - first)));
+    }
+}

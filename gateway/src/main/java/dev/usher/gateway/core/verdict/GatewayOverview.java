@@ -1,0 +1,26 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ListenerName;
+import java.util.List;
+import java.util.Map;
+
+/// What the data plane has measured of this gateway's listeners, for the control plane. *Thread-safe;* not for event
+/// loops, except [#findings].
+public interface GatewayOverview {
+    /// See [TrafficVerdict#of].
+    List<Finding> findings();
+
+    List<ListenerFigures> listeners();
+
+    /// When the last step ended.
+    long measuredEpochMillis();
+
+    /// @param listeners for each, the steps that were not idle, by their numbers
+    record History(long endEpochMillis, Map<ListenerName, Map<Long, ListenerFlow>> listeners) {}
+
+    History history(HistorySpan span);
+
+    List<SenderRate> topSenders();
+
+    List<SilentSender> silentSenders();
+}

@@ -1,0 +1,55 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The last minute of one listener. *Immutable.*
+///
+/// @param clusters the first targets of its routes
+/// @param hasDelivered at any time since the start of the process
+/// @param steps the oldest first; at least one
+public record ListenerFigures(
+        ListenerName name,
+        TrafficUnit unit,
+        List<ClusterName> clusters,
+        boolean hasDelivered,
+        List<Step> steps,
+        @Nullable SpoolBacklog spool) {
+    public static final Duration STEP = Duration.ofSeconds(2);
+    public static final int STEPS = 30;
+
+    /// So many of the last steps make up a present rate.
+    public static final int PRESENT_STEPS = 3;
+
+    /// @param held for each cluster for which messages have waited a while, how full their fullest queue is, up to 1
+    /// @param waiting how many were in memory and not confirmed at the end of the step
+    public record Step(
+            double seconds,
+            ListenerFlow flow,
+            Map<Trouble, Trouble.Occurrences> troubles,
+            Map<ClusterName, Double> held,
+            long waiting,
+            long spoolBytes) {}
+
+    public List<Step> last(int count) {
+        return steps.subList(Math.max(0, steps.size() - count), steps.size());
+    }
+
+    /// For one second.
+    public ListenerFlow presentFlow() {
+        return flowOf(last(PRESENT_STEPS)).times(1 / secondsOf(last(PRESENT_STEPS)));
+    }
+
+    static ListenerFlow flowOf(List<Step> some) {
+        return some.stream().map(Step::flow).reduce(ListenerFlow.IDLE, ListenerFlow::plus);
+    }
+
+    static double secondsOf(List<Step> some) {
+        return some.stream().mapToDouble(Step::seconds).sum();
+    }
+}

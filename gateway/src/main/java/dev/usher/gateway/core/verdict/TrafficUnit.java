@@ -1,0 +1,17 @@
+package dev.usher.gateway.core.verdict;
+
+import java.util.Locale;
+
+/// What a listener counts.
+public enum TrafficUnit {
+    REQUESTS,
+    MESSAGES,
+    CONNECTIONS;
+
+    /// As in `1 message` or `2,300 messages`.
+    public String of(double amount) {
+        var plural = name().toLowerCase(Locale.ROOT);
+        var number = FigureFormat.number(amount);
+        return number + " " + (number.equals("1") ? plural.substring(0, plural.length() - 1) : plural);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.status.SpoolBacklog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Answers "is anything being lost?" for one gateway. *Stateless.*
+public final class TrafficVerdict {
+    private TrafficVerdict() {}
+
+    /// The findings, worst first. If none needs attention, the first says that all is delivered.
+    ///
+    /// @param orphans the spools without a listener
+    public static List<Finding> of(
+            List<ListenerFigures> listeners, List<ClusterFigures> clusters, List<SpoolBacklog> orphans) {
+        var findings = new ArrayList<Finding>();
+        var troubled = clusters.stream()
+                .filter(each -> each.fallback() != null
+                        || each.hasNoDirector()
+                        || !each.out().isEmpty())
+                .toList();
+        for (var listener : listeners) {
+            var own = troubled.stream()
+                    .filter(each -> listener.clusters().contains(each.name()))
+                    .toList();
+            new TroubleFindings(
+                            listener,
+                            own.isEmpty()
+                                    ? listener.clusters()
+                                    : own.stream().map(ClusterFigures::name).toList())
+                    .all()
+                    .forEach(findings::add);
+            new BacklogFindings(
+                            listener,
+                            own.stream()
+                                    .filter(each -> each.hasNoDirector() && each.fallback() == null)
+                                    .toList())
+                    .all()
+                    .forEach(findings::add);
+        }
+        troubled.forEach(cluster -> findings.add(ofCluster(
+                cluster,
+                listeners.stream()
+                        .filter(each -> each.clusters().contains(cluster.name()))
+                        .toList())));
+        orphans.stream()
+                .filter(spool -> spool.messages() > 0)
+                .forEach(spool -> findings.add(BacklogFindings.ofUnusable(
+                        spool, new Finding.Subject(spool.listener(), List.of(), null, null, null), 0)));
+        findings.sort(Finding.WORST_FIRST);
+        if (findings.stream().noneMatch(Finding::needsAttention)) {
+            findings.addFirst(allDelivered(deliveredBy(listeners)));
+        }
+        return List.copyOf(findings);
+    }
+
+    /// @param rates what is delivered in a second
+    public static Finding allDelivered(Map<TrafficUnit, Double> rates) {
+        var unit = busiest(rates);
+        return new Finding(
+                Finding.State.ALL_DELIVERED,
+                Finding.Severity.OK,
+                Finding.Subject.GATEWAY,
+                new Finding.Words("nothing is being lost", delivering(rates), ""),
+                rates.getOrDefault(unit, 0.0),
+                unit,
+                null);
+    }
+
+    private static Finding ofCluster(ClusterFigures cluster, List<ListenerFigures> listeners) {
+        var out = cluster.out();
+        var rates = deliveredBy(listeners);
+        var unit = busiest(rates);
+        boolean planned = cluster.fallback() == null
+                && !cluster.hasNoDirector()
+                && out.stream().allMatch(ClusterFigures::isOutOnPurpose);
+        var effect = cluster.fallback() == null
+                ? delivering(rates)
+                : "the fallback " + cluster.fallback() + " stands in, " + delivering(rates);
+        return new Finding(
+                cluster.fallback() == null ? Finding.State.DIRECTORS_OUT : Finding.State.ON_FALLBACK,
+                planned ? Finding.Severity.ACTIVE : Finding.Severity.WARNING,
+                new Finding.Subject(
+                        null,
+                        List.of(cluster.name()),
+                        null,
+                        null,
+                        out.isEmpty() ? null : out.getFirst().director()),
+                words(cluster, effect),
+                rates.getOrDefault(unit, 0.0),
+                unit,
+                null);
+    }
+
+    private static Finding.Words words(ClusterFigures cluster, String effect) {
+        var out = cluster.out();
+        if (cluster.directors().isEmpty()) {
+            return new Finding.Words(
+                    cluster.name() + " has no Directors", effect, "Check the DNS name that the pool discovers.");
+        }
+        if (out.isEmpty()) {
+            return new Finding.Words(
+                    cluster.name() + " fails requests, or has just returned",
+                    effect,
+                    "If this lasts over 30 s, read the logs of its Directors.");
+        }
+        var first = out.getFirst();
+        var cause = "%s of %s Directors of %s %s out"
+                .formatted(out.size(), cluster.directors().size(), cluster.name(), out.size() == 1 ? "is" : "are");
+        var detail = first.rotation().detail().isEmpty()
+                ? first.reason()
+                : first.rotation().detail();
+        return new Finding.Words(
+                cause,
+                effect,
+                (ClusterFigures.isOutOnPurpose(first) ? "When the work is done, return " : "Check ") + first.director()
+                        + " (" + detail + ").");
+    }
+
+    private static Map<TrafficUnit, Double> deliveredBy(List<ListenerFigures> listeners) {
+        return listeners.stream()
+                .collect(Collectors.toMap(
+                        ListenerFigures::unit,
+                        each -> each.presentFlow().delivered().count(),
+                        Double::sum));
+    }
+
+    private static TrafficUnit busiest(Map<TrafficUnit, Double> rates) {
+        return new TreeMap<>(rates)
+                .entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(TrafficUnit.REQUESTS);
+    }
+
+    private static String delivering(Map<TrafficUnit, Double> rates) {
+        var parts = new TreeMap<>(rates)
+                .entrySet().stream()
+                        .filter(rate -> rate.getValue() > 0)
+                        .map(rate -> rate.getKey().of(rate.getValue()))
+                        .toList();
+        return parts.isEmpty() ? "no new deliveries" : "delivering " + String.join(" and ", parts) + " a second";
+    }
+}

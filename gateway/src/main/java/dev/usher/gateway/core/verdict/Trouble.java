@@ -1,0 +1,46 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.IpAddress;
+import org.jspecify.annotations.Nullable;
+
+/// One reason for which traffic of a listener was not delivered. *Immutable.*
+///
+/// @param lost false if it was refused
+/// @param code that of a [RejectionCause], or one of those below
+/// @param cluster null if it is not known
+public record Trouble(
+        boolean lost,
+        String code,
+        TrafficUnit unit,
+        @Nullable ClusterName cluster) {
+    public static final String RECEIVE_BUFFER = "receive_buffer";
+    public static final String POSSIBLY_LOST = "possibly_lost";
+    public static final String GIVEN_UP = "given_up";
+    public static final String TRUNCATED = "truncated";
+    public static final String COPY_DROPPED = "copy_dropped";
+    public static final String ABANDONED = "abandoned";
+
+    /// The status of a Director's response follows, as a number or by its name in gRPC.
+    public static final String STATUS = "status_";
+
+    /// How often a trouble occurred.
+    ///
+    /// @param known the part that concerned senders which were served before, or have shown a token
+    /// @param sender one that it concerned, if possible a known one
+    public record Occurrences(
+            long all, long known, @Nullable IpAddress sender) {
+        public static final Occurrences NONE = new Occurrences(0, 0, null);
+
+        public Occurrences plus(Occurrences later) {
+            boolean keeps = later.sender == null || known > 0 && later.known == 0;
+            return new Occurrences(all + later.all, known + later.known, keeps ? sender : later.sender);
+        }
+    }
+
+    public static Trouble of(boolean lost, String code, TrafficUnit unit, @Nullable RoutedExchange routed) {
+        return new Trouble(
+                lost, code, unit, routed == null ? null : routed.cluster().name());
+    }
+}

@@ -1,0 +1,135 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.verdict.ListenerFigures.Step;
+import dev.usher.gateway.core.verdict.Trouble.Occurrences;
+import dev.usher.gateway.core.verdict.TroubleWords.Nature;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Decides which losses and refusals of one listener are findings, and which are the noise of strangers.
+///
+/// @param suspects the clusters to blame for a loss whose cluster is not known
+record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
+    /// A scan is over within two steps.
+    private static final int SCAN_STEPS = 2;
+
+    /// Strangers that are refused in so many steps are taken for the former senders of a listener, at new addresses.
+    private static final int PERSISTENT_STEPS = 10;
+
+    /// In a large fleet some Agent always restarts during a request.
+    private static final double ABANDONED_SHARE_MIN = 0.01;
+
+    Stream<Finding> all() {
+        return listener.steps().stream()
+                .flatMap(step -> step.troubles().keySet().stream())
+                .distinct()
+                .filter(this::matters)
+                .map(this::finding);
+    }
+
+    private boolean matters(Trouble trouble) {
+        var minute = ListenerFigures.flowOf(listener.steps());
+        var occurrences = in(listener.steps(), trouble);
+        if (!trouble.lost() && TroubleWords.of(trouble).nature() == Nature.PLANNED
+                || trouble.code().equals(Trouble.ABANDONED)
+                        && occurrences.all() < ABANDONED_SHARE_MIN * minute.in().count()) {
+            return false;
+        }
+        var steps = stepsWith(trouble);
+        boolean lasts = steps.getMax() - steps.getMin() >= SCAN_STEPS;
+        return occurrences.known() > 0
+                || lasts
+                        && (trouble.lost()
+                                || admitsNobody(minute)
+                                        && (!listener.hasDelivered() || steps.getCount() >= PERSISTENT_STEPS));
+    }
+
+    private static boolean admitsNobody(ListenerFlow flow) {
+        return flow.in().count() <= flow.refused().count() && flow.delivered().bytes() == 0;
+    }
+
+    private Finding finding(Trouble trouble) {
+        var present = listener.last(ListenerFigures.PRESENT_STEPS);
+        var minute = in(listener.steps(), trouble);
+        ToLongFunction<Occurrences> counted =
+                minute.known() > 0 && !trouble.lost() ? Occurrences::known : Occurrences::all;
+        long now = counted.applyAsLong(in(present, trouble));
+        long total = counted.applyAsLong(minute);
+        double rate = now > 0
+                ? now / ListenerFigures.secondsOf(present)
+                : total / ListenerFigures.secondsOf(listener.steps());
+        var words = TroubleWords.of(trouble);
+        var verbs = verbs(trouble);
+        var effect = now > 0
+                ? "%s %s a second (%s in the last minute)"
+                        .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number(total))
+                : "%s %s in the last minute"
+                        .formatted(verbs.getLast(), trouble.unit().of(total));
+        var sender = minute.sender();
+        return new Finding(
+                trouble.lost() ? Finding.State.LOSING : Finding.State.REFUSING,
+                severity(trouble, words.nature(), now),
+                new Finding.Subject(
+                        listener.name(),
+                        clusters(trouble),
+                        trouble.code(),
+                        sender == null ? null : sender.toString(),
+                        null),
+                new Finding.Words(words.cause(listener.name()), effect, words.nextStep()),
+                rate,
+                trouble.unit(),
+                null);
+    }
+
+    /// In the present and in the past.
+    private static List<String> verbs(Trouble trouble) {
+        return switch (trouble.code()) {
+            case Trouble.POSSIBLY_LOST -> List.of("possibly losing", "possibly lost");
+            case Trouble.TRUNCATED -> List.of("cutting", "cut");
+            case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");
+            case Trouble.ABANDONED -> List.of("not answering", "did not answer");
+            default -> trouble.lost() ? List.of("losing", "lost") : List.of("refusing", "refused");
+        };
+    }
+
+    private List<ClusterName> clusters(Trouble trouble) {
+        var cluster = trouble.cluster();
+        if (cluster != null) {
+            return List.of(cluster);
+        }
+        return trouble.lost() ? suspects : listener.clusters();
+    }
+
+    private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount) {
+        if (nature == Nature.PARTIAL) {
+            return Finding.Severity.WARNING;
+        }
+        // A Device does not learn that its datagram was refused.
+        if (trouble.lost() || nature == Nature.FINAL || trouble.unit() == TrafficUnit.MESSAGES) {
+            return Finding.Severity.ERROR;
+        }
+        var delivered = ListenerFigures.flowOf(listener.last(ListenerFigures.PRESENT_STEPS))
+                .delivered();
+        if (presentCount == 0) {
+            return delivered.count() > 0 ? Finding.Severity.ACTIVE : Finding.Severity.WARNING;
+        }
+        return presentCount > delivered.count() ? Finding.Severity.ERROR : Finding.Severity.WARNING;
+    }
+
+    private IntSummaryStatistics stepsWith(Trouble trouble) {
+        var steps = listener.steps();
+        return IntStream.range(0, steps.size())
+                .filter(i -> steps.get(i).troubles().containsKey(trouble))
+                .summaryStatistics();
+    }
+
+    private static Occurrences in(List<Step> steps, Trouble trouble) {
+        return steps.stream()
+                .map(step -> step.troubles().getOrDefault(trouble, Occurrences.NONE))
+                .reduce(Occurrences.NONE, Occurrences::plus);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.ListenerName;
+import java.util.Locale;
+
+/// What a [Trouble] means, and what to do about it. *Immutable.*
+///
+/// @param template the cause, with `%s` for the listener
+public record TroubleWords(Nature nature, String template, String nextStep) {
+    static final String BRING_BACK = "Bring a Director back; usher get directors says why each is out.";
+    static final String CHECK_LOAD = "Check the load of the Directors, and of what they write to.";
+    private static final String READ_LOGS = "Read the logs of the Directors.";
+
+    public enum Nature {
+        /// Sending again does not help.
+        FINAL,
+        /// Agents send again.
+        TEMPORARY,
+        /// Only a copy, or the end of a message, is missing.
+        PARTIAL,
+        /// The gateway has ended an exchange in the ordinary course of things.
+        PLANNED
+    }
+
+    String cause(ListenerName listener) {
+        return template.replace("%s", listener.value());
+    }
+
+    static TroubleWords of(Trouble trouble) {
+        var code = trouble.code();
+        if (code.startsWith(Trouble.STATUS)) {
+            return new TroubleWords(
+                    trouble.lost() ? Nature.FINAL : Nature.TEMPORARY,
+                    "Directors of %s answer " + code.substring(Trouble.STATUS.length()),
+                    trouble.lost()
+                            ? "Read the logs of the Directors. Most Agents do not repeat such a request."
+                            : CHECK_LOAD);
+        }
+        return switch (code) {
+            case Trouble.RECEIVE_BUFFER ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "the receive buffer of %s overflows",
+                        "Raise receive_buffer and net.core.rmem_max, or find a flood with usher top.");
+            case Trouble.POSSIBLY_LOST ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "a Director of %s failed before it had surely read everything",
+                        "Give the listener a spool, and leave resend on.");
+            case Trouble.GIVEN_UP ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "messages of %s have found no Director or spool in time",
+                        "Bring a Director back, and give the listener a spool with room.");
+            case Trouble.TRUNCATED ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "messages to %s are too long or break off",
+                        "Raise messages.max_size; the gateway's log names the sender.");
+            case Trouble.COPY_DROPPED ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "the copy_to of %s does not keep up",
+                        "Check its Directors. The first target is not affected.");
+            case Trouble.ABANDONED ->
+                new TroubleWords(Nature.TEMPORARY, "senders to %s give up before a Director answers", CHECK_LOAD);
+            default -> of(RejectionCause.valueOf(code.toUpperCase(Locale.ROOT)));
+        };
+    }
+
+    public static TroubleWords of(RejectionCause cause) {
+        return switch (cause) {
+            case ACL_DENIED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s are not on the allow-list",
+                        "Add their addresses to access.restriction.sources of the cluster.");
+            case TOKEN_MISSING ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s have no token",
+                        "Give them a token, or set token: not_required for Devices.");
+            case TOKEN_UNKNOWN ->
+                new TroubleWords(
+                        Nature.FINAL, "senders to %s have an unknown token", "Give them a token of this cluster.");
+            case TOKEN_EXPIRED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s have an expired token",
+                        "Give them a new token; usher top --by token names the old one.");
+            case TOKEN_REVOKED ->
+                new TroubleWords(
+                        Nature.FINAL, "senders to %s have a revoked token", "Give them a new token, or stop them.");
+            case TOKEN_SCOPE ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s use a token outside its scope",
+                        "Check listeners and sources of the token.");
+            case TOKEN_ATTRIBUTE_MISSING ->
+                new TroubleWords(
+                        Nature.FINAL, "tokens at %s lack an attribute", "Add the attribute that usher explain names.");
+            case NO_ROUTE ->
+                new TroubleWords(
+                        Nature.FINAL, "no route of %s matches", "Add a route, or correct the address at the senders.");
+            case BAD_REQUEST, UNSUPPORTED_CODING ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s do not speak its protocol",
+                        "Compare their port, protocol and framing with the listener.");
+            case PLAIN_HTTP_ON_TLS ->
+                new TroubleWords(Nature.FINAL, "senders to %s do not use TLS", "Change their address to https://.");
+            case BODY_TOO_LARGE, HEADER_TOO_LARGE ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s exceed a size limit",
+                        "Let them send less at once, or raise the listener's limits.");
+            case TLS_HANDSHAKE_FAILED, CLIENT_CERTIFICATE_INVALID ->
+                new TroubleWords(
+                        Nature.TEMPORARY, "TLS with senders to %s fails", "Check the certificates of both sides.");
+            case HEADER_TIMEOUT, SLOW_CLIENT ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "senders to %s stall",
+                        "Check their network, or raise the listener's timeouts.");
+            case CONNECTION_LIMIT ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "%s has reached its limit of connections",
+                        "Raise limits.connections or limits.sessions, and ulimit -n.");
+            case SOURCE_LIMIT ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "an address has too many connections to %s",
+                        "Find the leak, or raise the listener's limit for one source.");
+            case RATE_LIMITED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "senders to %s exceed a rate limit",
+                        "Find them with usher top; slow them down, or raise the limit.");
+            case NO_HEALTHY_DIRECTOR -> new TroubleWords(Nature.TEMPORARY, "no Director left for %s", BRING_BACK);
+            case DIRECTOR_CONNECT_FAILED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "Directors of %s cannot be reached",
+                        "Check their addresses and ports with usher get directors.");
+            case DIRECTOR_TLS_FAILED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "TLS with Directors of %s fails",
+                        "Compare the service's tls with their certificates.");
+            case DIRECTOR_WITHOUT_HTTP2 ->
+                new TroubleWords(
+                        Nature.TEMPORARY, "Directors of %s do not speak HTTP/2", "Route gRPC to their port for gRPC.");
+            case DIRECTOR_RESET -> new TroubleWords(Nature.TEMPORARY, "Directors of %s break connections", READ_LOGS);
+            case DIRECTOR_TIMEOUT ->
+                new TroubleWords(Nature.TEMPORARY, "Directors of %s do not answer in time", CHECK_LOAD);
+            case CLUSTER_DISABLED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "a cluster of %s is disabled",
+                        "Enable the cluster, or route its traffic elsewhere.");
+            case UNKNOWN_CLUSTER ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "a route of %s names no existing cluster",
+                        "Create the cluster, or correct the route.");
+            case OVERLOADED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "the gateway or the Directors of %s are overloaded",
+                        "Look for a flood with usher top, or add capacity.");
+            case NOT_READY ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "the gateway is not ready for %s",
+                        "See what usher get status says is missing.");
+            case LOOP_DETECTED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "requests to %s go round a loop",
+                        "Correct the Director, fallback or copy that leads back.");
+            case INTERNAL_ERROR ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "the gateway has met a bug at %s",
+                        "Report the stack trace in the gateway's log.");
+            case DIRECTOR_DRAINED, REBALANCED, ROUTE_CHANGED, SHUTTING_DOWN, IDLE_TIMEOUT, LISTENER_CHANGED ->
+                new TroubleWords(
+                        Nature.PLANNED,
+                        "a drain, a reload or a timeout has ended traffic of %s",
+                        "Allow more time for drains and stops.");
+        };
+    }
+}

@@ -1,0 +1,192 @@
+package dev.usher.gateway.data.overview;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.ClusterFigures;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.GatewayOverview;
+import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.core.verdict.TrafficVerdict;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.state.FallbackSwitch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Ends a step of all listeners every two seconds, and publishes the verdict.
+///
+/// A listener that was removed is still measured, as its last connections can lose messages. *Thread-safe:* one
+/// monitor, which no event loop takes.
+public final class OverviewRecorder implements GatewayOverview {
+    private static final System.Logger LOG = System.getLogger(OverviewRecorder.class.getName());
+
+    /// The tallies of an event loop that is busy for longer count for the next step.
+    private static final long HANDOVER_MILLIS = 1000;
+
+    private final DataPlaneDependencies shared;
+    private final EventLoops loops;
+    private final Map<ListenerName, ListenerContext> listening;
+    private final Supplier<List<SpoolBacklog>> spools;
+    private final VerdictLog log = new VerdictLog(LOG::log);
+
+    /// Like the meters, it has the listeners that were ever configured.
+    private final Map<ListenerName, ListenerRecorder> recorders =
+            new TreeMap<>(Comparator.comparing(ListenerName::value));
+
+    private long measuredNanos;
+    private volatile long measuredEpochMillis;
+    private volatile List<ListenerFigures> listeners = List.of();
+    private volatile List<Finding> findings = List.of(TrafficVerdict.allDelivered(Map.of()));
+
+    public OverviewRecorder(
+            DataPlaneDependencies shared,
+            EventLoops loops,
+            Map<ListenerName, ListenerContext> listening,
+            Supplier<List<SpoolBacklog>> spools) {
+        this.shared = shared;
+        this.loops = loops;
+        this.listening = listening;
+        this.spools = spools;
+        this.measuredNanos = shared.ticker().nanos();
+        this.measuredEpochMillis = shared.ticker().epochMillis();
+    }
+
+    /// @param timers not those of an event loop
+    public void start(Timers timers) {
+        timers.every(ListenerFigures.STEP, () -> {
+            var _ = collectTallies()
+                    .thenRun(() -> timers.after(Duration.ZERO, () -> Timers.runAndLogExceptions(this::endStepAndLog)));
+        });
+    }
+
+    /// Ends a step ahead of its time, without a line in the log. Blocks.
+    public void measureNow() {
+        collectTallies().join();
+        endStep();
+    }
+
+    private CompletableFuture<Boolean> collectTallies() {
+        return loops.collect(
+                        state -> {
+                            state.handOverTallies();
+                            return true;
+                        },
+                        Boolean::logicalAnd)
+                .orTimeout(HANDOVER_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> false);
+    }
+
+    private synchronized void endStepAndLog() {
+        endStep();
+        log.onVerdict(findings, measuredNanos);
+    }
+
+    private synchronized void endStep() {
+        long nowNanos = shared.ticker().nanos();
+        long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nowNanos - measuredNanos));
+        long epochMillis = shared.ticker().epochMillis();
+        var routed = followConfiguration();
+        var byOrphaned = spools.get().stream()
+                .collect(Collectors.partitioningBy(spool -> spool.state() == SpoolBacklog.State.ORPHANED));
+        var used = byOrphaned.getOrDefault(false, List.of()).stream()
+                .collect(Collectors.toMap(SpoolBacklog::listener, spool -> spool, (one, _) -> one));
+        var figures = new ArrayList<ListenerFigures>();
+        recorders.forEach((name, recorder) -> figures.add(recorder.endStep(millis, epochMillis, used.get(name))));
+        figures.removeIf(each -> !listening.containsKey(each.name())
+                && each.steps().stream()
+                        .allMatch(
+                                step -> step.troubles().isEmpty() && step.held().isEmpty()));
+        measuredNanos = nowNanos;
+        measuredEpochMillis = epochMillis;
+        listeners = List.copyOf(figures);
+        findings = TrafficVerdict.of(figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()));
+    }
+
+    /// Returns the clusters to which routes lead.
+    private Set<ClusterName> followConfiguration() {
+        var routed = new LinkedHashSet<ClusterName>();
+        for (var listener : listening.values()) {
+            var policy = listener.policy();
+            var routes = policy == null ? listener.settings().routes() : policy.routes();
+            recorders
+                    .computeIfAbsent(listener.name, _ -> new ListenerRecorder(listener))
+                    .configure(listener.unit(), routes);
+            RoutingRule.servicesOf(routes).forEach(service -> routed.add(service.cluster()));
+        }
+        return routed;
+    }
+
+    private List<ClusterFigures> clusters(Set<ClusterName> routed) {
+        var snapshot = shared.snapshots().current();
+        var directors =
+                shared.meters().directorStatuses().stream().collect(Collectors.groupingBy(DirectorStatus::cluster));
+        var fallbacks = new HashMap<ClusterName, String>();
+        shared.meters().fallbacks.values().stream()
+                .filter(FallbackSwitch::isActive)
+                .map(FallbackSwitch::services)
+                .forEach(each ->
+                        fallbacks.put(each.first().cluster(), each.fallback().toString()));
+        return routed.stream()
+                .filter(name -> snapshot.cluster(name) instanceof Cluster cluster && cluster.enabled())
+                .map(name -> new ClusterFigures(name, directors.getOrDefault(name, List.of()), fallbacks.get(name)))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    @Override
+    public List<ListenerFigures> listeners() {
+        return listeners;
+    }
+
+    @Override
+    public long measuredEpochMillis() {
+        return measuredEpochMillis;
+    }
+
+    @Override
+    public synchronized History history(HistorySpan span) {
+        return new History(
+                measuredEpochMillis,
+                recorders.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> each.getValue().history(span).steps())));
+    }
+
+    @Override
+    public synchronized List<SenderRate> topSenders() {
+        return recorders.values().stream().flatMap(ListenerRecorder::topSenders).toList();
+    }
+
+    @Override
+    public synchronized List<SilentSender> silentSenders() {
+        return recorders.entrySet().stream()
+                .filter(each -> listening.containsKey(each.getKey()))
+                .flatMap(each -> each.getValue().silentSenders().stream())
+                .toList();
+    }
+}

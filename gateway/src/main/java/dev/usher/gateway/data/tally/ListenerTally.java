@@ -1,0 +1,135 @@
+package dev.usher.gateway.data.tally;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.verdict.Trouble;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Who has sent to one listener in one step, and what was not delivered. Each event loop has its own, and hands it to
+/// the [SharedTally] at the end of the step. *Not thread-safe.*
+public final class ListenerTally {
+    private static final String TENANT = "tenant";
+
+    /// Further troubles are counted without their clusters, so that only the number of codes limits them.
+    private static final int TROUBLES_MAX = 256;
+
+    /// Messages that have waited this long are held up.
+    private static final long HELD_NANOS = Duration.ofSeconds(1).toNanos();
+
+    public final HeavyHitters<IpAddress> addresses = new HeavyHitters<>();
+    public final HeavyHitters<TokenName> tokens = new HeavyHitters<>();
+    public final HeavyHitters<String> tenants = new HeavyHitters<>();
+    public final Map<Trouble, Trouble.Occurrences> troubles = new HashMap<>();
+
+    /// See [ListenerFigures.Step#held].
+    public final Map<ClusterName, Double> held = new HashMap<>();
+
+    public final HeavyHitters.Counts served = new HeavyHitters.Counts();
+    public final HeavyHitters.Counts refused = new HeavyHitters.Counts();
+    public final HeavyHitters.Counts lost = new HeavyHitters.Counts();
+
+    private final KnownSenders known;
+    private long waitingRequests;
+
+    public ListenerTally(KnownSenders known) {
+        this.known = known;
+    }
+
+    /// Counts what the gateway has taken. Only a sender's first call in a step allocates.
+    public void onServed(IpAddress source, @Nullable Token token, long count, long bytes) {
+        if (count == 0 && bytes == 0) {
+            return;
+        }
+        served.add(count, bytes);
+        var counts = addresses.of(source);
+        counts.add(count, bytes);
+        if (!counts.noted && bytes > 0) {
+            counts.noted = true;
+            known.onServed(source);
+        }
+        countToken(token, count, bytes, null);
+    }
+
+    /// Counts one request, connection or datagram that was not served.
+    public void onFailed(Trouble trouble, IpAddress source, @Nullable Token token, long bytes) {
+        (trouble.lost() ? lost : refused).add(1, bytes);
+        add(addresses.of(source), 1, bytes, trouble.code());
+        countToken(token, 1, bytes, trouble.code());
+        addTrouble(trouble, new Trouble.Occurrences(1, known.onSeen(source) || token != null ? 1 : 0, source));
+    }
+
+    /// Notes the loss of what is also counted as served.
+    ///
+    /// @param source null for several
+    public void onDropped(Trouble trouble, @Nullable IpAddress source, long count) {
+        if (count > 0) {
+            addTrouble(trouble, new Trouble.Occurrences(count, count, source));
+            if (source != null) {
+                addresses.of(source).addRefused(count, trouble.code());
+            }
+        }
+    }
+
+    /// Notes a queue whose first message has waited for `ageNanos`.
+    public void onQueued(ClusterName cluster, long ageNanos, double fill) {
+        if (ageNanos >= HELD_NANOS) {
+            held.merge(cluster, Math.min(1, fill), Math::max);
+        }
+    }
+
+    /// Notes a sender that the gateway does not read, and that is therefore not silent.
+    public void onPaused(IpAddress source) {
+        known.onSeen(source);
+    }
+
+    public void onRequestWaiting() {
+        waitingRequests++;
+    }
+
+    public long waitingRequests() {
+        return waitingRequests;
+    }
+
+    public void addAll(ListenerTally other) {
+        addresses.addAll(other.addresses);
+        tokens.addAll(other.tokens);
+        tenants.addAll(other.tenants);
+        other.troubles.forEach(this::addTrouble);
+        other.held.forEach((cluster, fill) -> held.merge(cluster, fill, Math::max));
+        served.add(other.served.count(), other.served.bytes());
+        refused.add(other.refused.count(), other.refused.bytes());
+        lost.add(other.lost.count(), other.lost.bytes());
+        waitingRequests += other.waitingRequests;
+    }
+
+    private void countToken(@Nullable Token token, long count, long bytes, @Nullable String cause) {
+        if (token != null) {
+            add(tokens.of(token.name()), count, bytes, cause);
+            var tenant = token.attributes().get(TENANT);
+            if (tenant != null) {
+                add(tenants.of(tenant), count, bytes, cause);
+            }
+        }
+    }
+
+    private static void add(HeavyHitters.Counts counts, long count, long bytes, @Nullable String cause) {
+        counts.add(count, bytes);
+        if (cause != null) {
+            counts.addRefused(count, cause);
+        }
+    }
+
+    private void addTrouble(Trouble trouble, Trouble.Occurrences more) {
+        troubles.merge(
+                troubles.size() < TROUBLES_MAX
+                        ? trouble
+                        : new Trouble(trouble.lost(), trouble.code(), trouble.unit(), null),
+                more,
+                Trouble.Occurrences::plus);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.usher.gateway.control.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.sql.SqlStore;
+import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
+import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.verdict.GatewayOverview;
+import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.core.verdict.SampleFigures;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.testkit.FixedOverview;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Two gateways on one store.
+class EstateOverviewsIT {
+    private static final HistorySpan SPAN = HistorySpan.QUARTER_HOUR;
+    private static final Trouble LOSS = new Trouble(true, Trouble.RECEIVE_BUFFER, TrafficUnit.MESSAGES, null);
+
+    private final Path file;
+
+    @AutoClose
+    private final SqlStore store;
+
+    private final FixedOverview here = new FixedOverview();
+    private final FixedOverview there = new FixedOverview();
+    private final LocalGateway local;
+    private final OverviewWriter writer;
+
+    EstateOverviewsIT(@TempDir Path folder) throws SQLException {
+        file = folder.resolve("usher.db");
+        store = SqlStore.open(new DatabaseLocation.Sqlite(file), Ticker.system());
+        local = gateway("edge-1 a", here);
+        writer = new OverviewWriter(gateway("edge-2 b", there), store);
+        update("update gateway set seen = seen + 60000");
+        here.listeners = List.of(new SampleFigures().delivers(100, 3).build());
+        there.listeners = here.listeners;
+        here.history = new GatewayOverview.History(1_012_000, Map.of());
+        there.history = new GatewayOverview.History(
+                1_005_000,
+                Map.of(
+                        SampleFigures.LISTENER,
+                        Map.of(99L, SampleFigures.flow(500, 500, 0), 100L, SampleFigures.flow(250, 250, 0))));
+    }
+
+    @Test
+    void ratesAddUpAndALateHistoryLeavesNoDip() {
+        writer.writeIfMeasured().join();
+
+        assertThat(sum(true).findings().getFirst().getString("effect")).isEqualTo("delivering 100 messages a second");
+        assertThat(history()).endsWith(0.0, 50.0, 50.0, 50.0);
+    }
+
+    @Test
+    void theLossOfAnotherGatewayIsTheVerdictAlsoAfterItsStop() {
+        there.listeners = List.of(new SampleFigures().fails(LOSS, true, 0, 1).build());
+        writer.writeIfMeasured().join();
+        assertThat(sum(true).findings().getFirst().encode()).contains("losing", "edge-2", "0.0.0.7");
+        assertThat(RecordEncoder.encode(sum(false)).encode()).doesNotContain("0.0.0.7");
+
+        writer.stop();
+        assertThat(sum(true).state()).isEqualTo("losing");
+    }
+
+    @Test
+    void aGatewayWithoutCurrentFiguresIsStaleUnlessItHasStopped() throws SQLException {
+        assertThat(sum(true).findings().getFirst().getString("text")).contains("edge-2 is starting");
+
+        writer.writeIfMeasured().join();
+        update("update gateway set seen = seen - 120000");
+        assertThat(sum(true).findings().getFirst().getString("text")).contains("edge-2 has died");
+
+        writer.stop();
+        assertThat(sum(true).state()).isEqualTo("all_delivered");
+        assertThat(history()).endsWith(50.0, 25.0, 0.0);
+    }
+
+    @Test
+    void whatHasNotChangedIsNotWrittenAgain() throws SQLException {
+        writer.writeIfMeasured().join();
+        assertThat(update("delete from gateway_overview")).isEqualTo(4);
+
+        there.history = here.history;
+        writer.writeIfMeasured().join();
+
+        assertThat(update("delete from gateway_overview")).isZero();
+    }
+
+    @Test
+    void sendersAddUpAndOneThatHasMovedIsNotSilent() {
+        here.top = List.of(rate("10.0.0.1", 3), rate("10.0.0.2", 5));
+        there.top = List.of(rate("10.0.0.1", 4));
+        there.silent = Stream.of("10.0.0.2", "10.0.0.3")
+                .map(each -> new SilentSender(each, SampleFigures.LISTENER, 1, 2000))
+                .toList();
+        writer.writeIfMeasured().join();
+
+        var sum = SenderSum.of(
+                EstateOverviews.withSenders(local).join(),
+                new SenderSum.Query("address", "count", null, 10),
+                Map.of("10.0.0.3", "fw"));
+
+        assertThat(sum.items()).map(each -> each.getDouble("count")).containsExactly(7.0, 5.0);
+        assertThat(sum.silent()).map(each -> each.getString("device")).containsExactly("fw");
+        assertThat(sum.silentTotal()).isOne();
+    }
+
+    private static SenderRate rate(String address, double count) {
+        return new SenderRate(
+                SenderRate.By.ADDRESS, address, SampleFigures.LISTENER, TrafficUnit.MESSAGES, count, 0, 0, null);
+    }
+
+    private OverviewSum sum(boolean withSenders) {
+        return OverviewSum.of(EstateOverviews.withHistory(local, SPAN).join(), SPAN, withSenders);
+    }
+
+    private List<Double> history() {
+        return Objects.requireNonNull(
+                        Objects.requireNonNull(sum(true).listeners().getFirst().history())
+                                .perSecond()
+                                .get("in"))
+                .count();
+    }
+
+    private LocalGateway gateway(String instance, GatewayOverview overview) {
+        store.writeInternalState(transaction -> {
+                    transaction.recordHeartbeat(instance, "");
+                    return 0;
+                })
+                .join();
+        return new LocalGateway(
+                GatewayInstance.parse(instance),
+                store,
+                () -> FixedOverview.emptyReport("1"),
+                () -> TrafficHistory.empty(0),
+                overview,
+                new FakeTicker());
+    }
+
+    private int update(String sql) throws SQLException {
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+                var statement = connection.createStatement()) {
+            return statement.executeUpdate(sql);
+        }
+    }
+}

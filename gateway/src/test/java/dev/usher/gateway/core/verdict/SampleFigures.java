@@ -1,0 +1,63 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.ListenerFlow.Amount;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the last minute of the listener `syslog`, whose cluster is `logs`.
+public final class SampleFigures {
+    public static final ListenerName LISTENER = new ListenerName("syslog");
+    static final ClusterName CLUSTER = new ClusterName("logs");
+
+    private final List<ListenerFigures.Step> steps = new ArrayList<>();
+    private @Nullable SpoolBacklog spool;
+
+    public static ListenerFlow flow(int in, int delivered, int refused) {
+        var counts = List.of(in, delivered, 0, 0, refused, 0);
+        return ListenerFlow.of(i -> new Amount(counts.get(i), 100.0 * counts.get(i)));
+    }
+
+    public SampleFigures delivers(int count, int times) {
+        steps.addAll(Collections.nCopies(
+                times, new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0)));
+        return this;
+    }
+
+    /// In each step 40 fail.
+    public SampleFigures fails(Trouble trouble, boolean known, int delivered, int times) {
+        var troubles = Map.of(trouble, new Trouble.Occurrences(40, known ? 40 : 0, IpAddress.v4(7)));
+        steps.addAll(Collections.nCopies(
+                times,
+                new ListenerFigures.Step(
+                        2, flow(delivered + 40, delivered, trouble.lost() ? 0 : 40), troubles, Map.of(), 0, 0)));
+        return this;
+    }
+
+    SampleFigures holds(long messages, double fill) {
+        steps.add(new ListenerFigures.Step(2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0));
+        return this;
+    }
+
+    SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
+        steps.add(new ListenerFigures.Step(2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes));
+        spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);
+        return this;
+    }
+
+    public ListenerFigures build() {
+        return new ListenerFigures(
+                LISTENER,
+                TrafficUnit.MESSAGES,
+                List.of(CLUSTER),
+                ListenerFigures.flowOf(steps).delivered().count() > 0,
+                steps.subList(Math.max(0, steps.size() - ListenerFigures.STEPS), steps.size()),
+                spool);
+    }
+}

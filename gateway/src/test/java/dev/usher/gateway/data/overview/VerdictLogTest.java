@@ -1,0 +1,37 @@
+package dev.usher.gateway.data.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.verdict.SampleFigures;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.TrafficVerdict;
+import dev.usher.gateway.core.verdict.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class VerdictLogTest {
+    @Test
+    void aBadVerdictIsLoggedAtItsStartEachMinuteAndAtItsEnd() {
+        var lines = new ArrayList<String>();
+        var log = new VerdictLog((level, text) -> lines.add(level + " " + text));
+        var figures = new SampleFigures();
+
+        for (int second = 0; second < 600; second += 2) {
+            if (second >= 100 && second < 200) {
+                figures.fails(new Trouble(true, Trouble.RECEIVE_BUFFER, TrafficUnit.MESSAGES, null), true, second, 1);
+            } else {
+                figures.delivers(second, 1);
+            }
+            log.onVerdict(
+                    TrafficVerdict.of(List.of(figures.build()), List.of(), List.of()),
+                    TimeUnit.SECONDS.toNanos(second));
+        }
+
+        assertThat(lines.removeLast()).startsWith("INFO status: nothing is being lost");
+        assertThat(lines)
+                .hasSize(3)
+                .allMatch(line -> line.startsWith("WARNING status: the receive buffer of syslog overflows"));
+    }
+}

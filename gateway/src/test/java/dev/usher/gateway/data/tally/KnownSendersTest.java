@@ -1,0 +1,55 @@
+package dev.usher.gateway.data.tally;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.SampleFigures;
+import dev.usher.gateway.core.verdict.SilentSender;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KnownSendersTest {
+    private static final IpAddress STEADY = IpAddress.v4(1);
+
+    private final KnownSenders known = new KnownSenders();
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void aSteadySenderIsSilentAfterThreeOfItsGapsAndAOneOffNever(int gap) {
+        known.onServed(IpAddress.v4(2));
+        sendSteadily(gap);
+
+        pass(2 * gap);
+        assertThat(known.silent(SampleFigures.LISTENER)).isEmpty();
+
+        pass(1);
+        assertThat(known.silent(SampleFigures.LISTENER))
+                .extracting(SilentSender::address)
+                .containsExactly("0.0.0.1");
+    }
+
+    @Test
+    void forgedAddressesAreLimitedAndDisplaceNoSteadySender() {
+        sendSteadily(1);
+
+        IntStream.rangeClosed(2, 100_000).forEach(i -> known.onServed(IpAddress.v4(i)));
+        assertThat(known.onSeen(IpAddress.v4(KnownSenders.ADDRESSES_MAX + 1))).isFalse();
+        pass(31);
+
+        assertThat(known.onSeen(STEADY)).isTrue();
+        assertThat(known.onSeen(IpAddress.v4(2))).isFalse();
+    }
+
+    private void sendSteadily(int gap) {
+        for (int i = 0; i < 4; i++) {
+            known.onServed(STEADY);
+            pass(gap);
+        }
+    }
+
+    private void pass(int steps) {
+        IntStream.range(0, steps).forEach(known::endStep);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.usher.gateway.testkit;
+
+import dev.usher.gateway.control.report.GatewayReport;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.GatewayOverview;
+import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.core.verdict.TrafficVerdict;
+import java.util.List;
+import java.util.Map;
+
+/// An overview whose content a test sets.
+public final class FixedOverview implements GatewayOverview {
+    public List<ListenerFigures> listeners = List.of();
+    public History history = new History(1, Map.of());
+    public List<SenderRate> top = List.of();
+    public List<SilentSender> silent = List.of();
+
+    public static GatewayReport emptyReport(String version) {
+        return new GatewayReport(
+                version,
+                0,
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                GatewayReport.Verdict.of(new FixedOverview().findings()));
+    }
+
+    @Override
+    public List<Finding> findings() {
+        return TrafficVerdict.of(listeners, List.of(), List.of());
+    }
+
+    @Override
+    public List<ListenerFigures> listeners() {
+        return listeners;
+    }
+
+    @Override
+    public long measuredEpochMillis() {
+        return history.endEpochMillis();
+    }
+
+    @Override
+    public History history(HistorySpan span) {
+        return history;
+    }
+
+    @Override
+    public List<SenderRate> topSenders() {
+        return top;
+    }
+
+    @Override
+    public List<SilentSender> silentSenders() {
+        return silent;
+    }
+}
