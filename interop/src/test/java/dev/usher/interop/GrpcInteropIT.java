@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every interoperability case of gRPC that passes directly against gRPC's own server passes through the gateway too.
+@Tag("peers")
 class GrpcInteropIT {
 
     /// Certificates that gRPC's test library has: an authority, and a server's for this name. Valid until March 2030.

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// endless stream ends at the deadline of a drain.
 @Isolated
 @Tag("soak")
+@Tag("peers")
 class GrpcSoakIT {
 
     private static final Duration CALL_INTERVAL = Duration.ofMillis(100);

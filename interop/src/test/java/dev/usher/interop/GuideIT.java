@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// ports: `sh` is pasted into a shell, `text` is part of what the block before printed, and `yaml` configures an
 /// exporter of the OpenTelemetry SDK.
 @Order(1)
+@Tag("peers")
 class GuideIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The exporters of the OpenTelemetry SDK lose no record while access tokens are renewed, Directors are killed and
 /// drained, and the gateway is restarted.
+@Tag("peers")
 class OtlpIT {
 
     private static final int ROUND_RECORDS_PER_PROTOCOL = 50_000;

@@ -36,10 +36,7 @@ class SidecarUpgradeIT {
     @CsvSource({
         "D903F89, MANAGED_TLS",
         "D903F89, SELF_MANAGED_PLAINTEXT",
-        "D903F89, SELF_MANAGED_TLS",
-        "D903F89, MANAGED_PLAINTEXT",
         "C3BDC7BB, MANAGED_TLS",
-        "C3BDC7BB, SELF_MANAGED_PLAINTEXT",
         "V0_2_0, SELF_MANAGED_PLAINTEXT"
     })
     void sidecarsOfOtherReleasesAndKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// test class. After each test its pages are closed and checked for errors, and the gateway is emptied. The pages of
 /// a failed test are saved as pictures in `target/screenshots`.
 @ResourceLock("the shared browser")
+@Tag("peers")
 abstract class BrowserTestCase {
 
     private ExtensionContext.@Nullable Store shared;

@@ -32,10 +32,6 @@ class OverviewIT {
     @AutoClose
     private final StubDirector director = StubDirector.answering("a");
 
-    @AutoClose
-    private final HttpClient agent =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
     @Test
     void agentsAreListedByAddressTokenAndTenantAlsoWhenTheyAreRefused() {
         try (var gateway = TestGatewayOptions.with(director)
@@ -127,13 +123,16 @@ class OverviewIT {
 
     private void post(TestGateway gateway, String token) {
         int logged = gateway.logEntries().size();
-        agent.sendAsync(
-                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.port() + "/v1/logs"))
-                                .header("Authorization", "Bearer " + token)
-                                .POST(HttpRequest.BodyPublishers.ofString("data"))
-                                .build(),
-                        HttpResponse.BodyHandlers.discarding())
-                .join();
+        try (var agent =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            agent.sendAsync(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.port() + "/v1/logs"))
+                                    .header("Authorization", "Bearer " + token)
+                                    .POST(HttpRequest.BodyPublishers.ofString("data"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding())
+                    .join();
+        }
         gateway.logEntry(logged);
     }
 

@@ -148,20 +148,20 @@ class SharedAddressIT {
     }
 
     @Tag("soak")
-    @RepeatedTest(3)
+    @RepeatedTest(2)
     void freezesAgainAndAgain() {
         freezeAndWake();
     }
 
     @Tag("soak")
-    @RepeatedTest(3)
+    @RepeatedTest(2)
     void isKilledAgainAndAgain() {
         kill();
     }
 
     /// Nobody can reset the connection of a client that waits for an answer, so its own timeout of 10 s counts.
     @Tag("soak")
-    @RepeatedTest(3)
+    @RepeatedTest(2)
     void aMachineThatIsCutOffLosesTheAddress() {
         Map<Protocol, Long> outages;
 

@@ -6,6 +6,8 @@ import { coverageText, silentSection, topTable } from '../parts/senders.js';
 import { muted } from '../ui/elements.js';
 import { filterSelect } from '../ui/list.js';
 
+/** @typedef {import('../parts/senders.js').Senders} Senders */
+
 const KINDS = { '': 'By address', token: 'By token', tenant: 'By tenant' };
 const ORDERS = { '': 'Highest count first', bytes: 'Most bytes first', refused: 'Most refused first' };
 
@@ -15,7 +17,7 @@ export const senders = () => ({
     const { by, sort, listener } = query();
     return get('/senders', { by, sort, listener });
   },
-  render: (/** @type {import('../parts/senders.js').Senders} */ result) => html`
+  render: (/** @type {Senders} */ result) => html`
     <div class="head">
       <h1>Senders</h1>
       ${muted(coverageText(result))}

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// medians.
 @Tag("soak")
 @Isolated("asserts times")
+@Tag("failures")
 class ManagementLoadIT {
 
     private static final int ROUNDS = 5;
