@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 /// An enabled cluster to which a route leads. *Immutable.*
 ///
 /// @param fallback the service that gets traffic in its place now; else null
+/// @param checked false with `health.check: none`
 public record ClusterFigures(
         ClusterName name,
         List<DirectorStatus> directors,
-        @Nullable String fallback) {
+        @Nullable String fallback,
+        boolean checked) {
     /// Leaves out those that wait for their first check, or stand by.
     List<DirectorStatus> out() {
         return directors.stream()

@@ -32,6 +32,8 @@ public record Finding(
         DIRECTORS_OUT,
         /// A gateway on the store gives no current figures.
         STALE,
+        /// Nothing would show that a Director is gone.
+        UNCHECKED,
         ALL_DELIVERED
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.verdict;
 
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class TrafficVerdict {
                 .filter(spool -> spool.messages() > 0)
                 .forEach(spool -> findings.add(BacklogFindings.ofUnusable(
                         spool, new Finding.Subject(spool.listener(), List.of(), null, null, null), 0)));
+        clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));
         findings.sort(Finding.WORST_FIRST);
         if (findings.stream().noneMatch(Finding::needsAttention)) {
             findings.addFirst(allDelivered(deliveredBy(listeners)));
@@ -67,6 +69,20 @@ public final class TrafficVerdict {
                 new Finding.Words("nothing is being lost", delivering(rates), ""),
                 rates.getOrDefault(unit, 0.0),
                 unit,
+                null);
+    }
+
+    private static Finding unchecked(ClusterName cluster) {
+        return new Finding(
+                Finding.State.UNCHECKED,
+                Finding.Severity.ACTIVE,
+                new Finding.Subject(null, List.of(cluster), null, null, null),
+                new Finding.Words(
+                        cluster + " has no health check",
+                        "datagrams to a dead or hung machine would be lost unseen",
+                        ""),
+                0,
+                TrafficUnit.MESSAGES,
                 null);
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.overview;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Ends a step of all listeners every two seconds, and publishes the verdict.
 ///
@@ -147,8 +149,13 @@ public final class OverviewRecorder implements GatewayOverview {
                 .forEach(each ->
                         fallbacks.put(each.first().cluster(), each.fallback().toString()));
         return routed.stream()
-                .filter(name -> snapshot.cluster(name) instanceof Cluster cluster && cluster.enabled())
-                .map(name -> new ClusterFigures(name, directors.getOrDefault(name, List.of()), fallbacks.get(name)))
+                .flatMap(name -> Stream.ofNullable(snapshot.cluster(name)))
+                .filter(Cluster::enabled)
+                .map(cluster -> new ClusterFigures(
+                        cluster.name(),
+                        directors.getOrDefault(cluster.name(), List.of()),
+                        fallbacks.get(cluster.name()),
+                        cluster.policies().health().check() != HealthSettings.CheckKind.NONE))
                 .toList();
     }
 

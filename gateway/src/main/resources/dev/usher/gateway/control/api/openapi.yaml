@@ -2480,7 +2480,7 @@ components:
         state: {$ref: "#/components/schemas/FindingState"}
         severity: {$ref: "#/components/schemas/FindingSeverity"}
         text: {type: string}
-    FindingState: {enum: [losing, refusing, holding, spooling, on_fallback, directors_out, stale, all_delivered]}
+    FindingState: {enum: [losing, refusing, holding, spooling, on_fallback, directors_out, stale, unchecked, all_delivered]}
     FindingSeverity: {enum: [error, warning, active, ok], description: "`active`: intended, over, or mending itself"}
     TrafficUnit: {enum: [requests, messages, connections]}
     Overview:

@@ -29,6 +29,6 @@ const isWatched = () => session.user && !document.hidden;
 function check() {
   if (!isWatched()) return;
   worker.postMessage(linkHeaders());
-  if (performance.now() - page.requestedAt > POLL_MS) refresh();
+  if (performance.now() - page.requestedAt > (page.view?.pollMs ?? POLL_MS)) refresh();
   redraw();
 }

@@ -3,6 +3,7 @@
 //   load()         reads what it shows from the API; called again after every change
 //   render(data)   a lit-html template
 //   group          optional: views of one group share their elements, so that the focus stays on a tab
+//   pollMs         optional: after how long its data is loaded again
 //   unsaved()      optional: a sentence about what leaving would lose, or a false value
 import { get, withQuery } from './api.js';
 

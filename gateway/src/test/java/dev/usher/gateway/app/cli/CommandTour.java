@@ -35,6 +35,8 @@ public final class CommandTour extends CommandFixture {
             get gateway
             get gateways
             get listeners
+            status
+            top
             describe director n-1
             describe cluster north
             describe device fw

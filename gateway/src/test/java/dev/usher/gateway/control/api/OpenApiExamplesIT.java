@@ -29,6 +29,8 @@ class OpenApiExamplesIT {
     /// Ordered so that each finds the objects it needs. Without the event stream, which never ends.
     private static final List<String> CALLS = List.of(
             "getStatus",
+            "getOverview",
+            "listSenders",
             "listGateways",
             "explain",
             "getOpenApi",

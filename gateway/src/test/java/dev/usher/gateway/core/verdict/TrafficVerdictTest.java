@@ -111,6 +111,15 @@ class TrafficVerdictTest {
     }
 
     @Test
+    void allDeliveredHasACaveatWithoutHealthChecks() {
+        figures.delivers(40, 1);
+
+        assertThat(findings(new ClusterFigures(UP.name(), UP.directors(), null, false)))
+                .extracting(Finding::state)
+                .containsExactly(State.ALL_DELIVERED, State.UNCHECKED);
+    }
+
+    @Test
     void theWorstComesFirst() {
         figures.fails(DENIED, true, 0, 2).fails(LIMITED, true, 0, 1).holds(1, 0.1);
 
@@ -128,7 +137,7 @@ class TrafficVerdictTest {
     }
 
     private static ClusterFigures cluster(@Nullable String fallback, DirectorStatus... directors) {
-        return new ClusterFigures(SampleFigures.CLUSTER, List.of(directors), fallback);
+        return new ClusterFigures(SampleFigures.CLUSTER, List.of(directors), fallback, true);
     }
 
     private static DirectorStatus director(String name, @Nullable ExclusionReason reason) {

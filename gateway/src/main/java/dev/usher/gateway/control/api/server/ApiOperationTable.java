@@ -60,7 +60,7 @@ final class ApiOperationTable {
         operations.addAll(new DirectorApiHandlers(reader, store, dependencies).operations());
         operations.addAll(new TokenApiHandlers(reader, store, dependencies.storeDependencies()).operations());
         var local = dependencies.localGateway();
-        operations.addAll(new OverviewApiHandlers(vertx, reader, local).operations());
+        operations.addAll(new OverviewApiHandlers(vertx, dependencies.storeDependencies(), local).operations());
         operations.add(new GatewayApiHandler(vertx, new GatewayDirectory(local)).operation());
         operations.addAll(new TrafficApiHandlers(reader, local, new TrafficSumReader(local)).operations());
         operations.addAll(new RolloutApiHandlers(store).operations());

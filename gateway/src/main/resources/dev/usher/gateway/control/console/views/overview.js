@@ -47,6 +47,7 @@ const COLUMNS = [
 
 export const overview = () => ({
   title: 'Overview',
+  pollMs: 900,
   load: () =>
     Promise.all([
       get('/overview', { history: query().history || '15m' }),
@@ -68,7 +69,7 @@ export const overview = () => ({
           ${filterSelect('Measure', 'measure', { '': 'Count', bytes: 'Bytes' })}
         </div>
       </div>
-      <div class="halves">${result.listeners.map(listenerChart)}</div>
+      <div class="halves">${charts(result.listeners)}</div>
     </section>
   `,
 });
@@ -93,13 +94,18 @@ const senderSections = (senders) => html`
   </div>
 `;
 
-/** @param {Listener} listener */
-function listenerChart({ name, unit, history }) {
+/** @param {Listener[]} listeners all are shown over the same time */
+function charts(listeners) {
+  const series = listeners.flatMap(({ history }) => Object.values(history.per_second).flatMap(Object.values));
+  const ages = series.filter((each) => each.some(Boolean)).map((each) => each.length - each.findIndex(Boolean));
+  const steps = Math.min(series[0]?.length, Math.max(STEPS_MIN, ...ages) + 1);
+  return listeners.map((listener) => listenerChart(listener, steps));
+}
+
+/** @type {(listener: Listener, steps: number) => unknown} */
+function listenerChart({ name, unit, history }, steps) {
   const measure = query().measure === 'bytes' ? 'bytes' : 'count';
   const format = measure === 'bytes' ? (/** @type {number} */ bytes) => size(Math.round(bytes)) : number;
-  const series = Object.values(history.per_second).map((each) => each[measure]);
-  const first = series[0].findIndex((_, index) => series.some((values) => values[index]));
-  const steps = Math.max(STEPS_MIN, series[0].length - Math.max(0, first - 1));
   const valuesOf = (/** @type {string} */ part) => history.per_second[part][measure].slice(-steps);
   const totalOf = (/** @type {string} */ part) => format(Math.round(history.total[part][measure]));
   const label = `${name}: ${measure === 'bytes' ? 'bytes' : unit} a second`;

@@ -96,7 +96,9 @@ class RecordEncoderTest {
         assertKeys(TrafficLedger.Messages.NONE, "received handed_over failed possibly_duplicated");
         assertKeys(new RuleViolation("", RuleViolation.Code.MISSING, ""), "pointer code detail");
         assertKeys(new ConfigurationLoadStatus(0, null), "loaded_at reload_problem");
-        assertKeys(FixedOverview.emptyReport(""), "version started_at failed_checks reload_problem listeners spools");
+        assertKeys(
+                FixedOverview.emptyReport(""),
+                "version started_at failed_checks reload_problem listeners spools verdict");
         assertKeys(new TrafficSum.Coverage(List.of(), List.of(), false), "gateways missing_gateways store_unavailable");
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api.resource.diagnostics;
 
+import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiListFilter;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
@@ -12,6 +13,7 @@ import dev.usher.gateway.control.overview.EstateOverviews;
 import dev.usher.gateway.control.overview.OverviewSum;
 import dev.usher.gateway.control.overview.SenderSum;
 import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.verdict.HistorySpan;
@@ -24,10 +26,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Answers whether anything is being lost, and who is sending. While the store is unavailable, both answers are about
 /// this gateway, and say so. *Thread-safe.*
-public record OverviewApiHandlers(Vertx vertx, InventoryReader reader, LocalGateway local) {
+public record OverviewApiHandlers(Vertx vertx, @Nullable StoreApiDependencies stored, LocalGateway local) {
     private static final String HISTORY = "history";
     private static final String BY = "by";
     private static final String LISTENER = "listener";
@@ -72,7 +75,9 @@ public record OverviewApiHandlers(Vertx vertx, InventoryReader reader, LocalGate
             MAY_READ_CLUSTERS.check(request.user());
         }
         var devices = new HashMap<String, String>();
-        reader.readAvailable().copy().devices().stream()
+        var cached = stored == null ? null : stored.copyCache().current();
+        var copy = cached == null ? StoreCopy.EMPTY : cached.copy();
+        copy.devices().stream()
                 .filter(row -> row.address() != null)
                 .forEach(row -> devices.put(row.address(), row.name()));
         return JsonResponse.ok(SenderSum.of(orAlone(() -> EstateOverviews.withSenders(local)), query, devices));
