@@ -34,14 +34,6 @@ import org.junit.jupiter.api.Test;
 /// A night that gets worse step by step. One look at the Overview and one `usher status` must tell what happens. The
 /// time until each look is printed, and its pictures are saved in `target/screenshots`.
 class ConsoleOverviewIT extends BrowserTestCase {
-    private static final String CLUSTERS = """
-        clusters:
-          - {name: logs, directors: ['127.0.0.1:%1$d']}
-          - {name: audit, directors: ['127.0.0.1:%2$d']}
-          - name: flows
-            directors: ['127.0.0.1:%1$d']
-            access: {restriction: {enabled: true, sources: [10.0.0.0/8]}}
-        """;
 
     private final int port = FreePorts.reserveConsecutive(5);
 
@@ -62,7 +54,7 @@ class ConsoleOverviewIT extends BrowserTestCase {
                 var gateway = new ConsoleGateway(listeners)) {
             var page = open(login(gateway, ConsoleUser.ADMIN), "/");
             try (var _ = new ServerSocket(port + 4, 4000, loopback)) {
-                gateway.declare(CLUSTERS.formatted(port + 3, port + 4));
+                gateway.declare(clusters());
                 gateway.route("logs");
                 aFlooderFollowsASenderThatFallsSilent(gateway, page);
             }
@@ -180,5 +172,16 @@ class ConsoleOverviewIT extends BrowserTestCase {
                 new SecureRandom());
         Assertions.assertThat(Usher.execute(context, verb)).as(out::toString).isEqualTo(exitCode);
         return out.toString();
+    }
+
+    private String clusters() {
+        return """
+        clusters:
+          - {name: logs, directors: ['127.0.0.1:%1$d']}
+          - {name: audit, directors: ['127.0.0.1:%2$d']}
+          - name: flows
+            directors: ['127.0.0.1:%1$d']
+            access: {restriction: {enabled: true, sources: [10.0.0.0/8]}}
+        """.formatted(port + 3, port + 4);
     }
 }

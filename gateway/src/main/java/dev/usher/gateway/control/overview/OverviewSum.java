@@ -30,7 +30,7 @@ public record OverviewSum(
         @Flattened EstateOverviews.Coverage coverage) {
     private static final Comparator<JsonObject> WORST_FIRST = byRank("severity", Finding.Severity.values())
             .thenComparing(byRank("state", Finding.State.values()))
-            .thenComparing(each -> -each.getDouble("rate"));
+            .thenComparingDouble(each -> -each.getDouble("rate"));
 
     record Listener(
             String name,

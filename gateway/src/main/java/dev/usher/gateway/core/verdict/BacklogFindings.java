@@ -137,7 +137,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
     }
 
     /// By the growth of `level` since it last fell or was 0; null if it has not grown.
-    private @Nullable Long secondsUntil(double limit, ToDoubleFunction<Step> level) {
+    private @Nullable Long secondsUntil(long limit, ToDoubleFunction<Step> level) {
         var levels = listener.steps().stream().mapToDouble(level).toArray();
         int last = levels.length - 1;
         int first = last;

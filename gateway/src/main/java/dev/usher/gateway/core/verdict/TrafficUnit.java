@@ -9,6 +9,10 @@ public enum TrafficUnit {
     CONNECTIONS;
 
     /// As in `1 message` or `2,300 messages`.
+    public String of(long count) {
+        return of((double) count);
+    }
+
     public String of(double amount) {
         var plural = name().toLowerCase(Locale.ROOT);
         var number = FigureFormat.number(amount);

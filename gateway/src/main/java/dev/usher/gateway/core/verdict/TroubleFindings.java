@@ -66,7 +66,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
         var verbs = verbs(trouble);
         var effect = now > 0
                 ? "%s %s a second (%s in the last minute)"
-                        .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number(total))
+                        .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total))
                 : "%s %s in the last minute"
                         .formatted(verbs.getLast(), trouble.unit().of(total));
         var sender = minute.sender();
