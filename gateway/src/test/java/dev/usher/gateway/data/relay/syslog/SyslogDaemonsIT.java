@@ -113,7 +113,8 @@ class SyslogDaemonsIT {
                 var gateway = gateway(tls);
                 var rsyslog =
                         SyslogDaemon.RSYSLOG.start(folder, """
-                        global(DefaultNetstreamDriverCAFile="%s/ca.crt")
+                        # The ossl driver reads from a descriptor after closing it, and hangs if syslog(3) reuses that.
+                        global(processInternalMessages="on" DefaultNetstreamDriverCAFile="%s/ca.crt")
                         module(load="imtcp")
                         input(type="imtcp" address="127.0.0.1" port="%d" ruleset="forward")
                         ruleset(name="forward") {
