@@ -36,6 +36,7 @@ class ConsoleGatewaysIT extends BrowserTestCase {
             gateway.declare("clusters: [{name: west, directors: ['127.0.0.1:" + director.getLocalPort() + "']}]");
             gateway.api().await("/clusters/west", cluster -> cluster.getInteger("directors_up") == 1);
             var page = open(login(gateway, ConsoleUser.ADMIN), "/gateways/edge-1");
+            assertThat(page.locator("main > .head")).containsText("Running");
             gateway.send("/", "");
             try (var device = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 device.getOutputStream().write("<13>hello\n".repeat(50).getBytes(StandardCharsets.UTF_8));
@@ -57,7 +58,7 @@ class ConsoleGatewaysIT extends BrowserTestCase {
         assertThat(gateway().send("/lost", "")).isEqualTo(503);
         var page = open("/gateways");
         var form = new FormPage(page);
-        assertThat(row(page, "edge-1")).containsText("Running");
+        assertThat(row(page, "edge-1")).containsText("agents");
 
         link(page, "edge-1").click();
         assertThat(row(page, "Everything")).containsText("none / http No such cluster");

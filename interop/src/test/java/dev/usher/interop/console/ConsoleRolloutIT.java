@@ -24,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Updates the Directors of a real quickstart in the console.
 @Isolated("gives a Director three seconds to start")
 @Tag("soak")
-@Tag("rollouts")
 class ConsoleRolloutIT extends BrowserTestCase {
 
     @Test
@@ -34,6 +33,7 @@ class ConsoleRolloutIT extends BrowserTestCase {
             assertThat(page.getByLabel("Password")).isFocused();
             page.keyboard().insertText(printed(quickstart, "Console password"));
             page.keyboard().press("Enter");
+            link(page, "Clusters").click();
             link(page, "quickstart").click();
 
             configure(quickstart, "soak", "10m");

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,15 @@ public record ListenerFigures(
             Map<Trouble, Trouble.Occurrences> troubles,
             Map<ClusterName, Double> held,
             long waiting,
-            long spoolBytes) {}
+            long spoolBytes) {
+        /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
+        public Step blaming(ClusterName cluster) {
+            var blamed = new HashMap<Trouble, Trouble.Occurrences>();
+            troubles.forEach((each, occurrences) -> blamed.merge(
+                    each.cluster() == null ? each.at(cluster) : each, occurrences, Trouble.Occurrences::plus));
+            return new Step(seconds, flow, Map.copyOf(blamed), held, waiting, spoolBytes);
+        }
+    }
 
     public List<Step> last(int count) {
         return steps.subList(Math.max(0, steps.size() - count), steps.size());

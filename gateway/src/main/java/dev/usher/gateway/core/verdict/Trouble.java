@@ -43,4 +43,8 @@ public record Trouble(
         return new Trouble(
                 lost, code, unit, routed == null ? null : routed.cluster().name());
     }
+
+    public Trouble at(@Nullable ClusterName other) {
+        return new Trouble(lost, code, unit, other);
+    }
 }

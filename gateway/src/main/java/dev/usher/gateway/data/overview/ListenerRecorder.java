@@ -48,6 +48,7 @@ final class ListenerRecorder {
     ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool) {
         var tally = shared.take();
         var step = reader.read(tally, unit, millis / 1000.0, spool == null ? 0 : spool.bytes());
+        step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
         shared.known.endStep(epochMillis);
         hasDelivered |= step.flow().delivered().bytes() > 0;
         append(steps, step, ListenerFigures.STEPS);

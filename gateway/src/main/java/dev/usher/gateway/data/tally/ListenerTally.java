@@ -125,11 +125,6 @@ public final class ListenerTally {
     }
 
     private void addTrouble(Trouble trouble, Trouble.Occurrences more) {
-        troubles.merge(
-                troubles.size() < TROUBLES_MAX
-                        ? trouble
-                        : new Trouble(trouble.lost(), trouble.code(), trouble.unit(), null),
-                more,
-                Trouble.Occurrences::plus);
+        troubles.merge(troubles.size() < TROUBLES_MAX ? trouble : trouble.at(null), more, Trouble.Occurrences::plus);
     }
 }
