@@ -149,6 +149,8 @@ final class AdminBuilder {
             var writer = new OverviewWriter(local, store);
             writer.start(context.timers());
             context.onStop(() -> {
+                // Drops without a cause show one step late.
+                overview.measureNow();
                 overview.measureNow();
                 writer.stop();
             });

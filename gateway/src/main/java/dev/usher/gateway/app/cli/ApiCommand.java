@@ -94,11 +94,15 @@ public abstract class ApiCommand extends OutputCommand {
             if (own != null) {
                 return own;
             }
+            onNoAccess(target.url());
             throw wrongUsage(target.url() + ": not logged in (expected: usher login"
                     + (contextName.isEmpty() ? ", or an API token in USHER_API_TOKEN)" : ")"));
         }
         return newClient(target, target.credential());
     }
+
+    /// Called when there is neither a credential nor a local socket, before that is reported as wrong usage.
+    void onNoAccess(String address) throws IOException {}
 
     /// The gateway to call. A saved context gives its name and credential only if its URL matches.
     final Login target(SavedContexts saved) {

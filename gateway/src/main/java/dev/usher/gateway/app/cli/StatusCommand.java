@@ -23,9 +23,9 @@ final class StatusCommand extends WatchableCommand {
 
     @Override
     JsonObject read() throws IOException {
-        var overview = apiClient().get("/overview");
+        var overview = get("/overview");
         try {
-            return overview.put("senders", apiClient().get("/senders?limit=3"));
+            return overview.put("senders", get("/senders?limit=3"));
         } catch (AdminApiException refusal) {
             if (refusal.status() != 403) {
                 throw refusal;

@@ -57,8 +57,8 @@ final class StatusPrinter {
                 : state.replace('_', ' ').toUpperCase(Locale.ROOT);
         var head = label + "  " + finding.getString("text") + where;
         var next = finding.getString("next_step")
-                + (finding.getValue("sender") instanceof String sender
-                        ? " See: usher explain --recent --source " + sender
+                + (finding.getValue("sender") instanceof String sender && finding.getValue("director") == null
+                        ? " See: usher explain --refused --source " + sender
                         : "");
         return next.isEmpty() ? List.of(head) : List.of(head, "  " + next);
     }
@@ -109,7 +109,10 @@ final class StatusPrinter {
                         .formatted(
                                 TopCommand.sender(each, "address"),
                                 TopCommand.silence(each, nowMillis),
-                                each.getString("listener")))
+                                each.getString("listener")
+                                        + (senders.getJsonArray("gateways").size() > 1
+                                                ? " of " + each.getString("gateway")
+                                                : "")))
                 .toList();
         long unlisted = senders.getLong("silent_total") - silent.size();
         return List.of(

@@ -52,11 +52,8 @@ final class TopCommand extends WatchableCommand {
     }
 
     private JsonObject ask() throws IOException {
-        return apiClient()
-                .get(("/senders?by=" + by + "&sort=" + sort + "&limit=" + limit).toLowerCase(Locale.ROOT)
-                        + (listener.isEmpty()
-                                ? ""
-                                : "&listener=" + URLEncoder.encode(listener, StandardCharsets.UTF_8)));
+        return get(("/senders?by=" + by + "&sort=" + sort + "&limit=" + limit).toLowerCase(Locale.ROOT)
+                + (listener.isEmpty() ? "" : "&listener=" + URLEncoder.encode(listener, StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.gateway.app.client.AdminApiException;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import io.vertx.core.json.JsonObject;
@@ -48,6 +49,24 @@ abstract class WatchableCommand extends ApiCommand {
             }
         }
         return 0;
+    }
+
+    /// A script must not take a gateway that has died for a mistake of its own.
+    @Override
+    final void onNoAccess(String address) throws IOException {
+        throw new IOException(address + ": no gateway of yours answers on a local socket, and you are not logged in"
+                + " (expected: a running gateway, usher login, or an API token in USHER_API_TOKEN)");
+    }
+
+    final JsonObject get(String path) throws IOException {
+        try {
+            return apiClient().get(path);
+        } catch (AdminApiException refusal) {
+            throw refusal.status() == 404
+                    ? new IOException(
+                            "the gateway is too old for this command (expected: version 0.3.0 or later)", refusal)
+                    : refusal;
+        }
     }
 
     private void printAgain(JsonObject figures) {

@@ -14,7 +14,7 @@ final class VerdictRule {
     private static final Map<Finding.State, Wording> WORDINGS = Map.of(
             Finding.State.LOSING, new Wording(State.LOSING, "Data is lost"),
             Finding.State.REFUSING, new Wording(State.REFUSING, "Senders are refused"),
-            Finding.State.HOLDING, new Wording(State.HOLDING, "Messages wait in memory"),
+            Finding.State.HOLDING, new Wording(State.HOLDING, "Data waits in memory"),
             Finding.State.SPOOLING, new Wording(State.SPOOLING, "Messages are kept in the spool"),
             Finding.State.ON_FALLBACK, new Wording(State.ON_FALLBACK, "Its fallback takes the traffic"));
 

@@ -92,6 +92,9 @@ public record EstateOverviews(
                 expected.remove(row.gateway());
             }
         }
+        // During a takeover, one of the two processes is enough.
+        var reporting = coverage().gateways();
+        expected.keySet().removeIf(gateway -> reporting.contains(gateway.name()));
         expected.forEach((gateway, running) -> stale.put(
                 gateway.name(),
                 running ? "is starting, or of an older release" : "has died, or cannot reach the store"));

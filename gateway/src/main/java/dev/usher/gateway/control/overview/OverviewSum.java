@@ -103,7 +103,10 @@ public record OverviewSum(
         if (estate.storeUnavailable()) {
             all.add(at(
                     estate.coverage().gateways(),
-                    stale("the store does not answer", "other gateways are not shown", "Ask each gateway itself.")));
+                    stale(
+                            "the store does not answer",
+                            "other gateways are not shown",
+                            "Ask each gateway itself; API tokens need no store.")));
         }
         all.sort(WORST_FIRST);
         var distinct = new LinkedHashMap<List<String>, JsonObject>();

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerFigures.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,10 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
         ToDoubleFunction<Step> fill = step -> step.held().values().stream().reduce(0.0, Math::max);
         boolean full = fill.applyAsDouble(now) >= 1;
         var seconds = secondsUntil(1, fill);
-        var effect = "holding " + listener.unit().of(now.waiting()) + " in memory"
-                + (full ? ", with no room for more" : forecast(seconds));
+        var effect = "holding " + listener.unit().of(now.waiting()) + " in memory";
+        if (listener.unit() == TrafficUnit.MESSAGES) {
+            effect += full ? ", with no room for more" : forecast(seconds);
+        }
         return Stream.of(new Finding(
                 Finding.State.HOLDING,
                 full ? Finding.Severity.ERROR : Finding.Severity.WARNING,
@@ -52,7 +55,8 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
         var messages = listener.unit().of(spool.messages());
         var flow = listener.presentFlow();
         var toEmpty = spool.secondsToEmpty();
-        boolean keepsUp = flow.delivered().count() >= 0.9 * rate()
+        boolean keepsUp = (flow.delivered().count() >= rate()
+                        || seconds == null && flow.delivered().count() > 0)
                 && ListenerFigures.flowOf(listener.steps()).delivered().count() > 0;
         if (down.isEmpty() && (toEmpty != null || keepsUp)) {
             var words = new Finding.Words(
@@ -113,19 +117,32 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
     }
 
     private Finding.Words words(String effect) {
-        return down.isEmpty()
-                ? new Finding.Words(
-                        "Directors of " + listener.name() + " do not keep up",
-                        effect,
-                        "Check whether they hang, are overloaded, or limit their connections.")
-                : new Finding.Words("no Director left for " + listener.name(), effect, TroubleWords.BRING_BACK);
+        if (!down.isEmpty()) {
+            return new Finding.Words("no Director left for " + listener.name(), effect, TroubleWords.BRING_BACK);
+        }
+        var nextStep = obstacle()
+                .map(each -> each.director()
+                        + (each.closesConnections()
+                                ? " closes new connections: raise its limit, such as max-connections() of syslog-ng."
+                                : " does not answer: check whether it hangs or is overloaded."));
+        return new Finding.Words(
+                "Directors of " + listener.name() + " have not caught up",
+                effect,
+                nextStep.orElse("If that lasts, check whether they hang or are overloaded."));
+    }
+
+    private Optional<ListenerFigures.Obstacle> obstacle() {
+        return listener.steps().reversed().stream()
+                .flatMap(step -> Stream.ofNullable(step.obstacle()))
+                .findFirst();
     }
 
     private Finding.Subject subject(List<ClusterName> otherwise) {
         var director = down.stream()
                 .flatMap(each -> each.directors().stream())
                 .map(DirectorStatus::director)
-                .findFirst();
+                .findFirst()
+                .or(() -> obstacle().map(ListenerFigures.Obstacle::director));
         return new Finding.Subject(
                 listener.name(),
                 down.isEmpty()

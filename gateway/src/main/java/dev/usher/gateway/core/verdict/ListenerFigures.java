@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.time.Duration;
@@ -27,6 +28,11 @@ public record ListenerFigures(
     /// So many of the last steps make up a present rate.
     public static final int PRESENT_STEPS = 3;
 
+    /// A Director that passes its health checks, and holds traffic up.
+    ///
+    /// @param closesConnections as at its connection limit; otherwise it does not answer
+    public record Obstacle(DirectorName director, boolean closesConnections) {}
+
     /// @param held for each cluster for which messages have waited a while, how full their fullest queue is, up to 1
     /// @param waiting how many were in memory and not confirmed at the end of the step
     public record Step(
@@ -35,13 +41,14 @@ public record ListenerFigures(
             Map<Trouble, Trouble.Occurrences> troubles,
             Map<ClusterName, Double> held,
             long waiting,
-            long spoolBytes) {
+            long spoolBytes,
+            @Nullable Obstacle obstacle) {
         /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
         public Step blaming(ClusterName cluster) {
             var blamed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach((each, occurrences) -> blamed.merge(
                     each.cluster() == null ? each.at(cluster) : each, occurrences, Trouble.Occurrences::plus));
-            return new Step(seconds, flow, Map.copyOf(blamed), held, waiting, spoolBytes);
+            return new Step(seconds, flow, Map.copyOf(blamed), held, waiting, spoolBytes, obstacle);
         }
     }
 

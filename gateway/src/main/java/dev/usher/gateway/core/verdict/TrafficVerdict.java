@@ -79,7 +79,7 @@ public final class TrafficVerdict {
                 new Finding.Subject(null, List.of(cluster), null, null, null),
                 new Finding.Words(
                         cluster + " has no health check",
-                        "datagrams to a dead or hung machine would be lost unseen",
+                        "a dead or hung machine can go unnoticed, with any datagrams sent to it",
                         ""),
                 0,
                 TrafficUnit.MESSAGES,

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,25 @@ public record Trouble(
     ///
     /// @param known the part that concerned senders which were served before, or have shown a token
     /// @param sender one that it concerned, if possible a known one
+    /// @param director the last one that was at fault
     public record Occurrences(
-            long all, long known, @Nullable IpAddress sender) {
+            long all,
+            long known,
+            @Nullable IpAddress sender,
+            @Nullable DirectorName director) {
         public static final Occurrences NONE = new Occurrences(0, 0, null);
+
+        public Occurrences(long all, long known, @Nullable IpAddress sender) {
+            this(all, known, sender, null);
+        }
 
         public Occurrences plus(Occurrences later) {
             boolean keeps = later.sender == null || known > 0 && later.known == 0;
-            return new Occurrences(all + later.all, known + later.known, keeps ? sender : later.sender);
+            return new Occurrences(
+                    all + later.all,
+                    known + later.known,
+                    keeps ? sender : later.sender,
+                    later.director == null ? director : later.director);
         }
     }
 

@@ -17,7 +17,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
     /// A scan is over within two steps.
     private static final int SCAN_STEPS = 2;
 
-    /// Strangers that are refused in so many steps are taken for the former senders of a listener, at new addresses.
+    /// Strangers that are refused in so many steps are likely to be senders.
     private static final int PERSISTENT_STEPS = 10;
 
     /// In a large fleet some Agent always restarts during a request.
@@ -33,19 +33,33 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
 
     private boolean matters(Trouble trouble) {
         var minute = ListenerFigures.flowOf(listener.steps());
-        var occurrences = in(listener.steps(), trouble);
+
         if (!trouble.lost() && TroubleWords.of(trouble).nature() == Nature.PLANNED
                 || trouble.code().equals(Trouble.ABANDONED)
-                        && occurrences.all() < ABANDONED_SHARE_MIN * minute.in().count()) {
+                        && in(listener.steps(), trouble).all()
+                                < ABANDONED_SHARE_MIN * minute.in().count()) {
             return false;
         }
+        return concernsSenders(trouble)
+                || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : PERSISTENT_STEPS);
+    }
+
+    /// False if scanners may be behind it; it is then a note at most.
+    private boolean concernsSenders(Trouble trouble) {
+        if (in(listener.steps(), trouble).known() > 0) {
+            return true;
+        }
         var steps = stepsWith(trouble);
-        boolean lasts = steps.getMax() - steps.getMin() >= SCAN_STEPS;
-        return occurrences.known() > 0
-                || lasts
-                        && (trouble.lost()
-                                || admitsNobody(minute)
-                                        && (!listener.hasDelivered() || steps.getCount() >= PERSISTENT_STEPS));
+        if (steps.getMax() - steps.getMin() < SCAN_STEPS) {
+            return false;
+        }
+        var minute = ListenerFigures.flowOf(listener.steps());
+        boolean persistent = steps.getCount() >= PERSISTENT_STEPS;
+        if (trouble.lost()) {
+            return persistent || minute.delivered().count() == 0;
+        }
+        return TroubleWords.of(trouble).nature() == Nature.UNAVAILABLE
+                || admitsNobody(minute) && (persistent || !listener.hasDelivered());
     }
 
     private static boolean admitsNobody(ListenerFlow flow) {
@@ -78,8 +92,12 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                         clusters(trouble),
                         trouble.code(),
                         sender == null ? null : sender.toString(),
-                        null),
-                new Finding.Words(words.cause(listener.name()), effect, words.nextStep()),
+                        minute.director()),
+                new Finding.Words(
+                        words.cause(listener.name()),
+                        effect,
+                        (minute.director() == null ? "" : "The last one was " + minute.director() + ". ")
+                                + words.nextStep()),
                 rate,
                 trouble.unit(),
                 null);
@@ -105,6 +123,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
     }
 
     private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount) {
+        if (!concernsSenders(trouble)) {
+            return Finding.Severity.ACTIVE;
+        }
         if (nature == Nature.PARTIAL) {
             return Finding.Severity.WARNING;
         }

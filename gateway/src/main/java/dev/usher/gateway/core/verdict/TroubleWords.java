@@ -17,6 +17,8 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
         FINAL,
         /// Agents send again.
         TEMPORARY,
+        /// The same, and it is no fault of the sender.
+        UNAVAILABLE,
         /// Only a copy, or the end of a message, is missing.
         PARTIAL,
         /// The gateway has ended an exchange in the ordinary course of things.
@@ -31,11 +33,11 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
         var code = trouble.code();
         if (code.startsWith(Trouble.STATUS)) {
             return new TroubleWords(
-                    trouble.lost() ? Nature.FINAL : Nature.TEMPORARY,
+                    trouble.lost() ? Nature.FINAL : Nature.UNAVAILABLE,
                     "Directors of %s answer " + code.substring(Trouble.STATUS.length()),
                     trouble.lost()
                             ? "Read the logs of the Directors. Most Agents do not repeat such a request."
-                            : CHECK_LOAD);
+                            : READ_LOGS);
         }
         return switch (code) {
             case Trouble.RECEIVE_BUFFER ->
@@ -125,7 +127,7 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                         "Check their network, or raise the listener's timeouts.");
             case CONNECTION_LIMIT ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "%s has reached its limit of connections",
                         "Raise limits.connections or limits.sessions, and ulimit -n.");
             case SOURCE_LIMIT ->
@@ -138,51 +140,53 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                         Nature.TEMPORARY,
                         "senders to %s exceed a rate limit",
                         "Find them with usher top; slow them down, or raise the limit.");
-            case NO_HEALTHY_DIRECTOR -> new TroubleWords(Nature.TEMPORARY, "no Director left for %s", BRING_BACK);
+            case NO_HEALTHY_DIRECTOR -> new TroubleWords(Nature.UNAVAILABLE, "no Director left for %s", BRING_BACK);
             case DIRECTOR_CONNECT_FAILED ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "Directors of %s cannot be reached",
                         "Check their addresses and ports with usher get directors.");
             case DIRECTOR_TLS_FAILED ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "TLS with Directors of %s fails",
                         "Compare the service's tls with their certificates.");
             case DIRECTOR_WITHOUT_HTTP2 ->
                 new TroubleWords(
-                        Nature.TEMPORARY, "Directors of %s do not speak HTTP/2", "Route gRPC to their port for gRPC.");
-            case DIRECTOR_RESET -> new TroubleWords(Nature.TEMPORARY, "Directors of %s break connections", READ_LOGS);
+                        Nature.UNAVAILABLE,
+                        "Directors of %s do not speak HTTP/2",
+                        "Route gRPC to their port for gRPC.");
+            case DIRECTOR_RESET -> new TroubleWords(Nature.UNAVAILABLE, "Directors of %s break connections", READ_LOGS);
             case DIRECTOR_TIMEOUT ->
-                new TroubleWords(Nature.TEMPORARY, "Directors of %s do not answer in time", CHECK_LOAD);
+                new TroubleWords(Nature.UNAVAILABLE, "Directors of %s do not answer in time", CHECK_LOAD);
             case CLUSTER_DISABLED ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "a cluster of %s is disabled",
                         "Enable the cluster, or route its traffic elsewhere.");
             case UNKNOWN_CLUSTER ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "a route of %s names no existing cluster",
                         "Create the cluster, or correct the route.");
             case OVERLOADED ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "the gateway or the Directors of %s are overloaded",
                         "Look for a flood with usher top, or add capacity.");
             case NOT_READY ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "the gateway is not ready for %s",
                         "See what usher get status says is missing.");
             case LOOP_DETECTED ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "requests to %s go round a loop",
                         "Correct the Director, fallback or copy that leads back.");
             case INTERNAL_ERROR ->
                 new TroubleWords(
-                        Nature.TEMPORARY,
+                        Nature.UNAVAILABLE,
                         "the gateway has met a bug at %s",
                         "Report the stack trace in the gateway's log.");
             case DIRECTOR_DRAINED, REBALANCED, ROUTE_CHANGED, SHUTTING_DOWN, IDLE_TIMEOUT, LISTENER_CHANGED ->

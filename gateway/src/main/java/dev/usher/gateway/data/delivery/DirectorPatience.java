@@ -56,8 +56,10 @@ final class DirectorPatience {
         long silenceNanos = backlog.isCritical()
                 ? 0
                 : directors.healthSettings().silenceTimeout().toNanos();
-        return connection.endpoint().hold().unansweredNanos(nowNanos) >= Math.max(ANSWER_NANOS, silenceNanos)
+        long unansweredNanos = connection.endpoint().hold().unansweredNanos(nowNanos);
+        return unansweredNanos >= Math.max(ANSWER_NANOS, silenceNanos)
                 && directors.selectable().stream()
-                        .anyMatch(other -> other.hold().unansweredNanos(nowNanos) < ANSWER_NANOS);
+                        .anyMatch(other -> other.hold().unansweredNanos(nowNanos) < ANSWER_NANOS
+                                && other.hold().seemsAliveSince(nowNanos - unansweredNanos));
     }
 }

@@ -162,7 +162,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
             current.abort(true);
             callbacks.onDirectorStalled(current.endpoint());
             failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
-        } else if (current != null && patience.hangs(current, nowNanos)) {
+        } else if (current != null && settings.resend() && patience.hangs(current, nowNanos)) {
             current.abort(true);
             current.endpoint().hold().onHung();
             failOver(current.endpoint(), "it hung");

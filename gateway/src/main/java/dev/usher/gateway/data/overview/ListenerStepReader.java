@@ -49,7 +49,8 @@ final class ListenerStepReader {
                 Map.copyOf(tally.troubles),
                 Map.copyOf(tally.held),
                 ledger == null ? tally.waitingRequests() : ledger.waiting(),
-                spoolBytes);
+                spoolBytes,
+                tally.obstacle);
     }
 
     private static ListenerFlow exchangeFlow(ListenerTally tally) {
@@ -57,7 +58,9 @@ final class ListenerStepReader {
         var in = new Amount(
                 tally.served.count() + tally.refused.count() + tally.lost.count(),
                 tally.served.bytes() + tally.refused.bytes() + tally.lost.bytes());
-        return new ListenerFlow(in, amount(tally.served), none, none, amount(tally.refused), amount(tally.lost));
+        return new ListenerFlow(
+                in, amount(tally.served), none, none, amount(tally.refused), new Amount((double) lostIn(tally), (double)
+                        tally.lost.bytes()));
     }
 
     private ListenerFlow messageFlow(ListenerTally tally, LedgerBalance ledger) {
@@ -94,13 +97,17 @@ final class ListenerStepReader {
     }
 
     private long withoutCause(ListenerTally tally, long dropped) {
-        long explained = tally.troubles.entrySet().stream()
-                .filter(each -> each.getKey().lost())
-                .mapToLong(each -> each.getValue().all())
-                .sum();
+        long explained = lostIn(tally);
         long left = Math.max(0, unexplained - explained);
         unexplained = Math.max(0, unexplained - left + dropped - explained);
         return left;
+    }
+
+    private static long lostIn(ListenerTally tally) {
+        return tally.troubles.entrySet().stream()
+                .filter(each -> each.getKey().lost())
+                .mapToLong(each -> each.getValue().all())
+                .sum();
     }
 
     /// With the bytes of messages of the mean size.

@@ -30,8 +30,8 @@ record HttpExchangeRecorder(
     }
 
     @Override
-    public void onOpen(ExchangeSummary summary, long bytesIn) {
-        RequestTally.onOpen(state.tally(connection.listener().meters.tally), summary, bytesIn);
+    public void onOpen(ExchangeSummary summary, long bytesIn, long completeNanos) {
+        RequestTally.onOpen(state.tally(connection.listener().meters.tally), summary, bytesIn, completeNanos);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.core.verdict.TroubleWords;
 import dev.usher.gateway.data.observability.ExchangeMeters;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 import dev.usher.gateway.data.tally.ListenerTally;
+import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +18,24 @@ final class RequestTally {
     private static final Set<String> REPEATED_GRPC_STATUSES =
             Set.of("CANCELLED", "DEADLINE_EXCEEDED", "ABORTED", "OUT_OF_RANGE", "UNAVAILABLE", "DATA_LOSS");
 
+    /// A request that has no answer after this time, and one step later, is held up.
+    private static final long LATE_NANOS = Duration.ofSeconds(3).toNanos();
+
     private RequestTally() {}
 
-    static void onOpen(ListenerTally tally, ExchangeSummary summary, long bytesIn) {
-        if (summary.director() != null) {
-            tally.onServed(summary.source(), summary.token(), 0, summary.takeNewBytes(bytesIn));
+    static void onOpen(ListenerTally tally, ExchangeSummary summary, long bytesIn, long completeNanos) {
+        var director = summary.director();
+        var routed = summary.routed();
+        if (director == null || routed == null) {
+            return;
         }
+        tally.onServed(summary.source(), summary.token(), 0, summary.takeNewBytes(bytesIn));
         if (summary.status() == 0) {
             tally.onRequestWaiting();
+            if (bytesIn > 0 && completeNanos >= LATE_NANOS) {
+                tally.onQueued(routed.cluster().name(), completeNanos, 0);
+                tally.obstacle = new ListenerFigures.Obstacle(director.name(), false);
+            }
         }
     }
 
@@ -34,6 +46,11 @@ final class RequestTally {
             tally.onServed(summary.source(), summary.token(), 1, bytes);
         } else {
             tally.onFailed(trouble, summary.source(), summary.token(), bytes);
+            var director = summary.director();
+            var cause = summary.cause();
+            if (director != null && (cause == null || cause.directorFailed())) {
+                tally.blame(trouble, director.name());
+            }
         }
     }
 
@@ -60,9 +77,13 @@ final class RequestTally {
                     summary);
         }
         // A request without a body, as for a browser's icon, has nothing to lose.
-        return status < 400 || !summary.hasBody()
-                ? null
-                : trouble(!REPEATED_STATUSES.contains(status), Trouble.STATUS + status, summary);
+        boolean failed = status >= 400 || status >= 301 && status <= 303;
+        return failed && (summary.hasBody() || summary.isUpgrade())
+                ? trouble(
+                        summary.hasBody() && status >= 400 && !REPEATED_STATUSES.contains(status),
+                        Trouble.STATUS + status,
+                        summary)
+                : null;
     }
 
     private static Trouble trouble(boolean lost, String code, ExchangeSummary summary) {

@@ -253,13 +253,21 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         if (cause == null) {
             return;
         }
-        // Without framing, nothing is sent again that was on its way.
-        boolean lost = settings.syslog() == null
-                && bytesIn > 0
-                && (cause.directorFailed() || cause == RejectionCause.DIRECTOR_DRAINED);
-        if (lost || TroubleWords.of(cause).nature() != TroubleWords.Nature.PLANNED) {
+        var routed = authenticated.routed();
+        boolean planned = TroubleWords.of(cause).nature() == TroubleWords.Nature.PLANNED;
+        if (relay instanceof ByteRelay bytes && established) {
+            // Without framing, nothing is sent again that was on its way.
+            boolean lost = bytes.hasDiscardedData() || bytesIn > 0 && cause.directorFailed();
+            var blamed = cause == RejectionCause.IDLE_TIMEOUT ? RejectionCause.DIRECTOR_TIMEOUT : cause;
+            tally.onDropped(
+                    Trouble.of(lost, blamed.code(), TrafficUnit.CONNECTIONS, routed),
+                    source(),
+                    lost || !planned && bytesIn > 0 ? 1 : 0);
+        } else if (cause == RejectionCause.BAD_REQUEST) {
+            tally.onDropped(Trouble.of(true, cause.code(), TrafficUnit.MESSAGES, routed), source(), 1);
+        } else if (!planned) {
             tally.onFailed(
-                    Trouble.of(lost, cause.code(), TrafficUnit.CONNECTIONS, authenticated.routed()),
+                    Trouble.of(false, cause.code(), TrafficUnit.CONNECTIONS, routed),
                     source(),
                     authenticated.token(),
                     0);

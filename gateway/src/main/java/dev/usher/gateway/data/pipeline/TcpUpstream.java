@@ -6,6 +6,7 @@ import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.HoldCheck;
 import dev.usher.gateway.data.delivery.StreamSocket;
@@ -154,6 +155,8 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public void onConnectionsRejected(EndpointHealth endpoint) {
+        state.tally(listener.meters.tally).obstacle =
+                new ListenerFigures.Obstacle(endpoint.director().name(), true);
         listener.rejectionWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: director {1} keeps closing new connections, so messages from {2} wait (expected: a "

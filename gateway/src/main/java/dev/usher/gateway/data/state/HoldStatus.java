@@ -179,6 +179,11 @@ public final class HoldStatus {
         return questionNanos == null ? 0 : nowNanos - questionNanos;
     }
 
+    /// Whether the endpoint has closed a connection since `nanos`, or is not being asked to.
+    public synchronized boolean seemsAliveSince(long nanos) {
+        return check == null || hasAnsweredSince(nanos) || isAtOrAfter(takenNanos, nanos);
+    }
+
     /// Asks the check to eject the endpoint now, unless it answers first.
     public synchronized void onHung() {
         hung = true;

@@ -1,9 +1,11 @@
 package dev.usher.gateway.data.tally;
 
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.Trouble;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,6 +34,9 @@ public final class ListenerTally {
     public final HeavyHitters.Counts served = new HeavyHitters.Counts();
     public final HeavyHitters.Counts refused = new HeavyHitters.Counts();
     public final HeavyHitters.Counts lost = new HeavyHitters.Counts();
+
+    /// The last one that was seen.
+    public ListenerFigures.@Nullable Obstacle obstacle;
 
     private final KnownSenders known;
     private long waitingRequests;
@@ -63,7 +68,12 @@ public final class ListenerTally {
         addTrouble(trouble, new Trouble.Occurrences(1, known.onSeen(source) || token != null ? 1 : 0, source));
     }
 
-    /// Notes the loss of what is also counted as served.
+    /// Names the Director that was at fault in a trouble that was just counted.
+    public void blame(Trouble trouble, DirectorName director) {
+        addTrouble(trouble, new Trouble.Occurrences(0, 0, null, director));
+    }
+
+    /// Notes the loss, or the early end, of what is also counted as served.
     ///
     /// @param source null for several
     public void onDropped(Trouble trouble, @Nullable IpAddress source, long count) {
@@ -104,6 +114,7 @@ public final class ListenerTally {
         served.add(other.served.count(), other.served.bytes());
         refused.add(other.refused.count(), other.refused.bytes());
         lost.add(other.lost.count(), other.lost.bytes());
+        obstacle = other.obstacle == null ? obstacle : other.obstacle;
         waitingRequests += other.waitingRequests;
     }
 

@@ -10,6 +10,7 @@ import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding.Severity;
 import dev.usher.gateway.core.verdict.Finding.State;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +74,7 @@ class TrafficVerdictTest {
         figures.holds(362, 0.2);
         assertThat(first(DOWN).text()).startsWith("no Director left for syslog: holding 362 messages in memory");
         assertThat(first(DOWN).secondsUntilFull()).isEqualTo(16);
-        assertThat(first(UP).text()).startsWith("Directors of syslog do not keep up");
+        assertThat(first(UP).text()).startsWith("Directors of syslog have not caught up");
 
         figures.holds(400, 1);
         assertThat(first(DOWN).severity()).isEqualTo(Severity.ERROR);
@@ -117,6 +118,26 @@ class TrafficVerdictTest {
         assertThat(findings(new ClusterFigures(UP.name(), UP.directors(), null, false)))
                 .extracting(Finding::state)
                 .containsExactly(State.ALL_DELIVERED, State.UNCHECKED);
+    }
+
+    @Test
+    void aSpoolThatGrowsSlowlyIsNoReplay() {
+        IntStream.rangeClosed(1, 4).forEach(i -> figures.spools(SpoolBacklog.State.HOLDING, 300L * i, 37));
+
+        assertThat(first(UP).secondsUntilFull()).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, connection_limit, 3, REFUSING",
+        "false, acl_denied, 10, ALL_DELIVERED REFUSING",
+        "true, status_404, 3, ALL_DELIVERED LOSING",
+        "true, status_404, 10, LOSING"
+    })
+    void newSendersBesideWorkingOnesAreNoticed(boolean lost, String code, int steps, String states) {
+        figures.fails(new Trouble(lost, code, TrafficUnit.REQUESTS, null), false, 100, steps);
+
+        assertThat(findings(UP)).map(each -> each.state().name()).containsExactly(states.split(" "));
     }
 
     @Test

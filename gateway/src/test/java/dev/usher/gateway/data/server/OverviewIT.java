@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Token;
@@ -8,6 +9,8 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.ScaledTicker;
+import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
@@ -63,7 +66,7 @@ class OverviewIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"404, losing", "500, losing", "503, refusing"})
+    @CsvSource({"404, losing", "500, losing", "503, refusing", "302, refusing"})
     void aDirectorsErrorIsALossUnlessAgentsRepeat(int status, String effect) {
         try (var failing = StubDirector.scripted("a", connection -> {
                     connection.request();
@@ -75,6 +78,8 @@ class OverviewIT {
             post(gateway, "good");
 
             assertThat(measure(gateway)).anyMatch(text -> text.contains("answer " + status + ": " + effect));
+            assertThat(gateway.dataPlane().overview().findings())
+                    .anyMatch(each -> each.words().nextStep().contains("The last one was a."));
         }
     }
 
@@ -107,6 +112,65 @@ class OverviewIT {
                 awaitFinding(gateway, "no Director left for agents: holding 362 messages in memory");
                 gateway.setHealth("a", DirectorHealth.UP);
             }
+        }
+    }
+
+    @Test
+    void aWrongLengthIsBlamedOnItsSender() throws IOException {
+        try (var gateway = TestGatewayOptions.with(director)
+                        .listener("protocol: tcp, framing: octet_counted")
+                        .start();
+                var device = Sockets.connect(gateway.port())) {
+            Sockets.write(device, "<13>no length\n");
+            gateway.logEntry(0);
+            measure(gateway);
+
+            assertThat(measure(gateway))
+                    .anyMatch(text -> text.contains("its protocol: losing"))
+                    .noneMatch(text -> text.contains("in time"));
+        }
+    }
+
+    @Test
+    void bytesThatAHungDirectorNeverTookAreALoss() throws IOException {
+        try (var hung = new SocketDirector("a");
+                var gateway = TestGatewayOptions.with()
+                        .directors(hung)
+                        .listener("protocol: tcp, timeouts: {idle: 1s}")
+                        .start();
+                var device = Sockets.connect(gateway.port())) {
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 1000; i++) {
+                            device.getOutputStream().write(new byte[1 << 20]);
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
+            gateway.logEntry(0);
+
+            assertThat(measure(gateway)).anyMatch(text -> text.contains("losing"));
+            var flow = gateway.dataPlane()
+                    .overview()
+                    .listeners()
+                    .getFirst()
+                    .steps()
+                    .getLast()
+                    .flow();
+            assertThat(List.of(flow.in().count(), flow.lost().count())).containsOnly(1.0);
+        }
+    }
+
+    @Test
+    void requestsThatAHungDirectorDoesNotAnswerAreHeld() throws IOException {
+        try (var hung = new SocketDirector("a");
+                var gateway = TestGatewayOptions.with()
+                        .directors(hung)
+                        .ticker(new ScaledTicker(4))
+                        .start();
+                var agent = Sockets.connect(gateway.port())) {
+            Sockets.write(agent, "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 4\r\n\r\ndata");
+
+            awaitFinding(gateway, "holding 1 request");
+            gateway.dataPlane().cutAll().join();
         }
     }
 

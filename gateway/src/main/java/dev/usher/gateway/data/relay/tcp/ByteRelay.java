@@ -56,6 +56,7 @@ public final class ByteRelay implements TcpRelay {
     private @Nullable DirectorSide director;
     private @Nullable ConnectFailure connectFailure;
     private boolean deviceEnded;
+    private boolean discardedData;
     private boolean deviceBroken;
     private boolean directorEnded;
     private boolean lastReadWasFull;
@@ -261,6 +262,7 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void abort(RejectionCause cause) {
+        discardedData |= director != null && director.peer.pendingBytes() > 0;
         end(cause, null);
     }
 
@@ -393,5 +395,10 @@ public final class ByteRelay implements TcpRelay {
                 abort(callbacks.onInternalError(error));
             }
         }
+    }
+
+    /// Whether it was aborted with bytes that the Director had not taken.
+    public boolean hasDiscardedData() {
+        return discardedData;
     }
 }

@@ -51,7 +51,7 @@ function links({ state, listener, sender, director, clusters, gateways }, status
   const found = [];
   if (sender) {
     // Only the gateway that saw an exchange remembers it.
-    const scope = gateways[0] === status?.name ? 'recent' : 'hypothetical';
+    const scope = gateways[0] === status?.name ? (director ? 'recent' : 'refused') : 'hypothetical';
     found.push([`Explain ${sender}`, withQuery('/explain', { scope, listener, source: sender })]);
   }
   if (listener && can('DEVICE_READ'))

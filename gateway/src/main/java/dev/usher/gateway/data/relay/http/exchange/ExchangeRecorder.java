@@ -22,7 +22,9 @@ public interface ExchangeRecorder {
     boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes);
 
     /// Counts what an open exchange has brought so far for its sender.
-    default void onOpen(ExchangeSummary summary, long bytesIn) {}
+    ///
+    /// @param completeNanos for how long its request has been complete
+    default void onOpen(ExchangeSummary summary, long bytesIn, long completeNanos) {}
 
     /// Counts and logs an ended exchange.
     void onEnded(ExchangeSummary summary);

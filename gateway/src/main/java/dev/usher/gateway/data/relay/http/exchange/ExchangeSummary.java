@@ -83,6 +83,7 @@ public final class ExchangeSummary {
 
     private int retries;
     private long takenBytes;
+    private boolean upgrade;
 
     /// Null until the exchange is authorised.
     private @Nullable TrafficCounters traffic;
@@ -152,6 +153,10 @@ public final class ExchangeSummary {
         return announcedBody || bytesIn > 0;
     }
 
+    public boolean isUpgrade() {
+        return upgrade;
+    }
+
     public boolean isCompleted() {
         return completed;
     }
@@ -219,7 +224,8 @@ public final class ExchangeSummary {
     /// Counts the exchange in `counters`, and from now on what happens to it.
     public void countStart(TrafficCounters counters, HttpHead request) {
         traffic = counters;
-        count(grpc || request.isWebSocketUpgrade() ? Count.STREAMS_IN : Count.REQUESTS_IN);
+        upgrade = request.isWebSocketUpgrade();
+        count(grpc || upgrade ? Count.STREAMS_IN : Count.REQUESTS_IN);
     }
 
     public void recordLatencyIn(LatencyHistogram histogram) {

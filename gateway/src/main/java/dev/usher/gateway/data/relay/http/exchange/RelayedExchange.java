@@ -167,7 +167,8 @@ public abstract class RelayedExchange {
 
     /// Counts an exchange that is open at the end of a step.
     public void tally() {
-        stages().recorder().onOpen(summary, bytesFromClient());
+        stages().recorder()
+                .onOpen(summary, bytesFromClient(), request.complete() ? now() - request.completeNanos() : 0);
     }
 
     /// Only what has reached a Director counts, so that the retries of refused requests use up no allowance.
