@@ -97,6 +97,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                         words.cause(listener.name()),
                         effect,
                         (minute.director() == null ? "" : "The last one was " + minute.director() + ". ")
+                                + (now > 0 ? "" : "It may be over. If not: ")
                                 + words.nextStep()),
                 rate,
                 trouble.unit(),

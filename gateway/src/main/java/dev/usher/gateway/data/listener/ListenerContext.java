@@ -85,7 +85,7 @@ public final class ListenerContext {
         this.lossWarnings = new LogThrottle(ticker);
         this.rateNotices = new LogThrottle(ticker);
         this.stallWarnings = new LogThrottle(ticker);
-        this.rejectionWarnings = new LogThrottle(ticker);
+        this.rejectionWarnings = new LogThrottle(ticker, Duration.ofMinutes(1));
         this.truncationWarnings = new LogThrottle(ticker);
         this.limiter = new ConnectionLimiter(settings.limits(), this::sendsProxyHeaders);
     }
