@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Runs released gateways, built from their commits, beside today's on one PostgreSQL that the release has filled.
 @Tag("soak")
 @Isolated("asserts how soon changes are in force")
-@Tag("failures")
+@Tag("control")
 class MixedGatewaysIT {
 
     private static final Duration IN_FORCE_WITHIN = Duration.ofSeconds(1);

@@ -28,12 +28,18 @@ class DeviceAccountsIT extends CommandFixture {
         var result = run("get devices");
 
         assertThat(result.ok()).isEqualTo("""
-                NAME  TYPE      ADDRESS      STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES   LAST SEEN
-                -     -         2001:db8::1  silent    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z
-                fw    firewall  192.0.2.9    active    tcp       made     d-1       12        1.5KiB  2026-12-01T02:00:00Z
-                fw    firewall  192.0.2.9    active    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z
-                new   switch    192.0.2.77   not_seen  -         made     -         -         -       -
-                -     -         192.0.2.10   active    udp       made     (all)     12        1.5KiB  2026-12-01T02:00:00Z
+                NAME  TYPE      ADDRESS      STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES   LAST SEEN             \
+                MESSAGES/S  BYTES/S
+                -     -         2001:db8::1  silent    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z  \
+                0           0B
+                fw    firewall  192.0.2.9    active    tcp       made     d-1       12        1.5KiB  2026-12-01T02:00:00Z  \
+                2           256B
+                fw    firewall  192.0.2.9    active    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z  \
+                2           256B
+                new   switch    192.0.2.77   not_seen  -         made     -         -         -       -                     \
+                -           -
+                -     -         192.0.2.10   active    udp       made     (all)     12        1.5KiB  2026-12-01T02:00:00Z  \
+                2           256B
                 """);
         assertThat(result.err()).contains("that of gateway edge-1", "gateway.device_accounts");
         assertThat(run("get device fw").ok()).hasLineCount(3).contains("1.5KiB");

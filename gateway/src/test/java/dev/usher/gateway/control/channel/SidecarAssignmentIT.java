@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// again under the same names.
 @Isolated("asserts time limits")
 @Tag("full")
-@Tag("failures")
+@Tag("control")
 class SidecarAssignmentIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// the gateway's data plane.
 @Isolated("loads the machine")
 @Tag("soak")
-@Tag("failures")
+@Tag("control")
 class SidecarReconnectStormIT {
 
     private static final System.Logger LOG = System.getLogger(SidecarReconnectStormIT.class.getName());

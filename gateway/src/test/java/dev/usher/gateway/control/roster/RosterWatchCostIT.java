@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// one cluster.
 @Isolated("counts the threads and the heap of the whole JVM")
 @Tag("soak")
-@Tag("failures")
+@Tag("control")
 class RosterWatchCostIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// medians.
 @Tag("soak")
 @Isolated("asserts times")
-@Tag("failures")
+@Tag("control")
 class ManagementLoadIT {
 
     private static final int ROUNDS = 5;
@@ -199,7 +199,7 @@ class ManagementLoadIT {
                     connection,
                     1_000,
                     "director",
-                    "'d' || i, 'MANAGED', '127.0.0.1', 8081, '" + services + "', 1, null, 0, 1, 1");
+                    "'d' || i, 'MANAGED', '127.0.0.1', 8081, '" + services + "', 1, null, 0, 1, 1, null");
             run(
                     connection,
                     60,
@@ -209,7 +209,7 @@ class ManagementLoadIT {
                     connection,
                     900,
                     "member",
-                    "'c' || (1 + i % 60), i, 'd' || i, '127.0.0.1', 8081, 100, '" + services + "'");
+                    "'c' || (1 + i % 60), i, 'd' || i, '127.0.0.1', 8081, 100, '" + services + "', '', null");
             run(
                     connection,
                     1_000_000,
