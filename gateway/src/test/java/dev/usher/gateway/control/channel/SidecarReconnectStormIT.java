@@ -22,6 +22,7 @@ import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Welcome;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ class SidecarReconnectStormIT {
     void allSidecarsReconnectAndNoRequestFails() {
         var ports = new LocalPorts();
         var certificate = new TestCertificates().issue(folder, "control", "127.0.0.1");
-        var vertx = Vertx.vertx();
+        // Real sidecars have machines of their own. With 20 threads, their handshakes would starve the gateway.
+        var vertx = Vertx.vertx(new VertxOptions().setInternalBlockingPoolSize(1));
         var clients = new ArrayList<ControlChannelClient>();
         int listenerPort = ports.findFree();
         int controlPort = ports.findFree();

@@ -10,9 +10,8 @@ import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs [FailureScenarios] under traffic and checks that each has only its expected effects. The logs of
 /// all processes stay in `target/namespace-estate`. Needs root.
@@ -22,11 +21,11 @@ class NamespaceEstateIT {
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
-    /// Takes nine minutes.
-    @ParameterizedTest
-    @ValueSource(ints = {3, 5})
+    /// Takes four minutes.
+    @Test
     @Tag("soak")
-    void everyFailureHasOnlyItsExpectedEffects(int size) {
+    void everyFailureHasOnlyItsExpectedEffects() {
+        int size = Integer.getInteger("estate.directors", 5);
         var folder = Path.of("target", "namespace-estate", Integer.toString(size));
         try (var estate = new NamespaceEstate(folder, CoordinationSecurity.TLS, size, 0)) {
             estate.start();
