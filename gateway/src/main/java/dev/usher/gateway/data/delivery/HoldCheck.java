@@ -35,7 +35,8 @@ public final class HoldCheck {
     /// is busy with the candidate, or has been paused.
     private static final long SERIAL_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /// Only in the first case does it close the candidate this soon after its end.
+    /// Only in the first case does it close the candidate and the follower this soon after the candidate's end. HAProxy
+    /// closes the candidate alone while it waits for a collector that hangs.
     private static final long SERIAL_CLOSE_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -61,6 +62,12 @@ public final class HoldCheck {
 
     /// A question that is opened before the candidate, while none has been held.
     private @Nullable EmptyConnection forerunner;
+
+    /// A question that is opened right after the candidate, with a forerunner; null once it has ended.
+    private @Nullable EmptyConnection follower;
+
+    /// Whether a candidate has outlived its question, which shows that the Director serves several connections.
+    private boolean concurrent;
 
     /// When the forerunner was closed, by the [TimeoutClock].
     private @Nullable Long forerunnerEndNanos;
@@ -182,8 +189,10 @@ public final class HoldCheck {
     private void beginRound() {
         enter(Step.OPENING);
         close(forerunner);
+        close(follower);
+        follower = null;
         forerunnerEndNanos = null;
-        forerunner = status.holds()
+        forerunner = concurrent || status.holds()
                 ? null
                 : new EmptyConnection(environment.nowNanos(), true, this::onForerunnerEnded, environment::newSocket);
         if (forerunner != null) {
@@ -191,6 +200,16 @@ public final class HoldCheck {
         }
         candidate = new EmptyConnection(environment.nowNanos(), false, this::onEnded, environment::newSocket);
         candidate.open();
+        if (forerunner != null) {
+            follower = new EmptyConnection(environment.nowNanos(), true, this::onFollowerEnded, environment::newSocket);
+            follower.open();
+        }
+    }
+
+    private void onFollowerEnded(EmptyConnection ended) {
+        ended.close();
+        follower = null;
+        runIf(step == Step.TESTING_SERIAL && candidate == null && ended.wasAccepted(), this::onSerial);
     }
 
     private void onForerunnerEnded(EmptyConnection ended) {
@@ -220,7 +239,9 @@ public final class HoldCheck {
     }
 
     private void awaitAnswer(long elapsedNanos, long clockNanos) {
-        if (forerunnerEndNanos != null && Math.min(elapsedNanos, clockNanos - forerunnerEndNanos) >= SERIAL_NANOS) {
+        if (forerunnerEndNanos != null
+                && follower != null
+                && Math.min(elapsedNanos, clockNanos - forerunnerEndNanos) >= SERIAL_NANOS) {
             testSerial();
         } else if (elapsedNanos >= patienceNanos) {
             onUnanswered();
@@ -271,6 +292,7 @@ public final class HoldCheck {
         rejections = 0;
         if (seenNanos - current.openedNanos >= holdNanos && answeredNanos >= holdNanos / 7) {
             held = current;
+            concurrent = true;
             status.onHeld(current.openedNanos);
             beginRound();
         }
@@ -291,7 +313,9 @@ public final class HoldCheck {
             return;
         }
         if (step == Step.TESTING_SERIAL) {
-            onSerial();
+            ended.close();
+            candidate = null;
+            runIf(follower == null, this::onSerial);
             return;
         }
         boolean accepted = ended.wasAccepted();
@@ -359,6 +383,7 @@ public final class HoldCheck {
         close(candidate);
         close(question);
         close(forerunner);
+        close(follower);
         close(probed == null ? null : probed.connection);
         held = null;
         candidate = null;

@@ -8,6 +8,7 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -231,6 +232,38 @@ class SyslogHoldCostIT extends HoldCheckScenario {
                 assertThat(gateway.ledger().spooled()).isEqualTo(spool.isEmpty() ? 0 : 1);
                 assertThat(gateway.ledger().possiblyLost()).isEqualTo(spool.isEmpty() ? 1 : 0);
             }
+        }
+    }
+
+    /// While HAProxy waits for its collector, it closes an empty connection that ends later, and sometimes one that
+    /// ends
+    /// at once.
+    @Test
+    void aProxyWhoseCollectorHangsIsNotTakenForOneThatServesOneConnectionAtATime() throws IOException {
+        var answered = new AtomicBoolean();
+        var over = new CompletableFuture<Void>();
+        var time = new ScaledTicker(2);
+        first.serve(socket -> {
+            socket.setSoTimeout(500);
+            try {
+                if (socket.getInputStream().read() >= 0 || answered.getAndSet(true)) {
+                    over.join();
+                }
+            } catch (SocketTimeoutException _) {
+                socket.setSoTimeout(0);
+                socket.getInputStream().readAllBytes();
+            }
+        });
+        try (var gateway = options("").ticker(time).start()) {
+            send(gateway, "a\n");
+
+            var hold = endpoint(gateway).hold();
+            await("the test is over", () -> hold.isTrusted() || hold.unansweredNanos(time.nanos()) > 4e9);
+
+            assertThat(hold.isTrusted()).isFalse();
+            gateway.dataPlane().cutAll().join();
+        } finally {
+            over.complete(null);
         }
     }
 }
