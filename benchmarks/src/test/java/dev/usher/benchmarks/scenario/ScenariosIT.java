@@ -59,7 +59,6 @@ class ScenariosIT {
     }
 
     @Test
-    @Tag("devices")
     void devicesMeasuresSpeedAndLossOfEveryProxy() throws IOException, InterruptedException {
         Devices.run(options(SHORTEST));
 
