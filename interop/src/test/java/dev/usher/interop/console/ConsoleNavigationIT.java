@@ -72,7 +72,7 @@ class ConsoleNavigationIT extends BrowserTestCase {
         assertUsable(page);
 
         link(page, "Go to the overview").click();
-        assertThat(heading(page, "Create your first cluster")).isVisible();
+        assertThat(heading(page, "Overview")).isVisible();
     }
 
     @Test

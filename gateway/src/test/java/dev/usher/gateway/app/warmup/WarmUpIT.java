@@ -105,7 +105,7 @@ class WarmUpIT {
                 ports,
                 "{ready_delay: 0s}" + gatewayKeys,
                 yaml,
-                Map.of("USHER_WARM_UP", "true", "JAVA_TOOL_OPTIONS", flags));
+                Map.of("USHER_WARM_UP", "true", "_JAVA_OPTIONS", flags));
     }
 
     private static boolean hasWarmUpFolder(Path temporary) {
