@@ -94,7 +94,12 @@ public final class RolloutPoller {
         transaction.whenCompleteAsync(
                 (_, _) -> {
                     usingStore = null;
-                    startNextTransaction();
+                    if (checks == 1 && waitingForStore.isEmpty()) {
+                        // The gateway's start waits for the check that follows the first reads.
+                        checkClusters();
+                    } else {
+                        startNextTransaction();
+                    }
                 },
                 this::post);
     }

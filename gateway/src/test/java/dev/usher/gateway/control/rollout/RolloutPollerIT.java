@@ -68,17 +68,8 @@ class RolloutPollerIT {
         states.putSidecarReport(
                 director,
                 new SidecarStatusReport(DirectorRosterEntry.State.UPDATING, "", 0, 3, 3, installing, ticker.nanos()));
-        var dependencies = new RolloutDependencies(
-                GatewayInstance.parse("g1"),
-                store,
-                repository,
-                observer,
-                states,
-                () -> null,
-                _ -> TrafficLedger.EMPTY,
-                ticker);
         try (var thread = Executors.newSingleThreadScheduledExecutor()) {
-            new RolloutPoller(dependencies, Timers.on(thread)).start();
+            new RolloutPoller(dependencies(), Timers.on(thread)).start();
             Eventually.holds(
                     "held",
                     LIMIT,
@@ -103,5 +94,39 @@ class RolloutPollerIT {
 
         assertThat(withStore.status().state()).isEqualTo(ClusterUpdateStatus.State.IDLE);
         assertThat(withoutStore.status()).isEqualTo(withStore.status());
+    }
+
+    @Test
+    void aStartKnowsTheRolloutsBeforeAnyPeriodicCheck() {
+        try (var thread = Executors.newSingleThreadScheduledExecutor()) {
+            var withoutPeriodicTasks = new Timers() {
+                @Override
+                public ScheduledTask after(Duration delay, Runnable task) {
+                    return Timers.on(thread).after(delay, task);
+                }
+
+                @Override
+                public ScheduledTask every(Duration period, Runnable task) {
+                    return () -> {};
+                }
+            };
+
+            new RolloutPoller(dependencies(), withoutPeriodicTasks).start();
+        }
+        store.close();
+
+        assertThat(repository.view(cluster.name()).join()).isPresent();
+    }
+
+    private RolloutDependencies dependencies() {
+        return new RolloutDependencies(
+                GatewayInstance.parse("g1"),
+                store,
+                repository,
+                observer,
+                states,
+                () -> null,
+                _ -> TrafficLedger.EMPTY,
+                ticker);
     }
 }
