@@ -48,6 +48,7 @@ class StreamingIT {
 
     @Test
     @Tag("soak")
+    @Timeout(600)
     void bodiesOf2GibibytesPassInBothDirections() throws Exception {
         upload(2048 * MEBIBYTE, false);
         upload(2048 * MEBIBYTE, true);
@@ -255,6 +256,7 @@ class StreamingIT {
 
     @Test
     @Tag("soak")
+    @Timeout(600)
     void unreadResponsesStopTheReadingOfRequests() throws Exception {
         int requests = 60_000;
         var request = "GET / HTTP/1.1\r\nHost: a\r\nX-Pad: " + "x".repeat(400) + "\r\n\r\n";
