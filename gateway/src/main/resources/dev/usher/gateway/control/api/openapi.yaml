@@ -69,7 +69,7 @@ paths:
     get:
       operationId: listSenders
       summary: The senders with the highest present rates, and those that have gone silent
-      description: Tokens and tenants need CLUSTER_READ too. A rate is too low by at most 0.2 % of its listener's total. Each gateway reports the first 50 of a listener by each figure.
+      description: Tokens and tenants need CLUSTER_READ too. A rate is too low by at most 0.3 % of its listener's total. Each gateway reports the first 50 of a listener by each figure.
       tags: [Gateway]
       x-permissions: [DEVICE_READ]
       parameters:
