@@ -41,6 +41,11 @@ final class Contest implements AutoCloseable {
         opponents.put(name, opponent);
     }
 
+    /// Loads the twins, on the connections that are measured, until their compilers are quiet.
+    void warmUp(String title, List<Long> pids, int secondsMax) throws IOException, InterruptedException {
+        JitWarmUp.run(title, pids, secondsMax, _ -> SameMoment.run(twins, each -> each.measure(1)));
+    }
+
     /// Gives each pair one window. The control always has the twins in the same order, so a difference between them
     /// does not cancel out.
     void round(int round, double seconds) throws InterruptedException {

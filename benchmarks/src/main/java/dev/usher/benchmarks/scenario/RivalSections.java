@@ -58,6 +58,10 @@ final class RivalSections {
                     contest.samples().fail(name, failure);
                 }
             }
+            contest.warmUp(
+                    workload.title(),
+                    twins.stream().map(each -> each.proxyProcess().pid()).toList(),
+                    options.warmUpSecondsMax());
             for (var round = 0; round < options.roundsOr(6); round++) {
                 contest.round(round, options.seconds(Paired.WINDOW.toMillis() / 1e3));
                 testbed.emptyLogs();

@@ -83,11 +83,7 @@ final class UdpSection {
         var twins = List.of(new Devices(one, equalSizes), new Devices(twin, equalSizes));
         try (var contest = new Contest(twins.getFirst(), twins.getLast())) {
             contest.add(Candidate.NGINX, new Devices(nginx, equalSizes));
-            JitWarmUp.run(
-                    title,
-                    List.of(one.pid(), twin.pid()),
-                    options.warmUpSecondsMax(),
-                    _ -> SameMoment.run(twins, each -> each.measure(1)));
+            contest.warmUp(title, List.of(one.pid(), twin.pid()), options.warmUpSecondsMax());
             var missingBefore = missing();
             for (var round = 0; round < options.roundsOr(6); round++) {
                 contest.round(round, options.seconds(Paired.WINDOW.toMillis() / 1e3));

@@ -17,10 +17,7 @@ public final class Http2Frames {
     public static final int FLAGS_OFFSET = 4;
     public static final int STREAM_ID_OFFSET = 5;
 
-    /// HPACK bytes of headers with their value, from the static table.
-    public static final byte METHOD_POST = (byte) 0x83;
-
-    public static final byte SCHEME_HTTP = (byte) 0x86;
+    /// The HPACK byte of this header with its value, from the static table.
     public static final byte STATUS_200 = (byte) 0x88;
 
     /// What each side sends first: with these windows no stream ever needs a WINDOW_UPDATE.
