@@ -27,6 +27,7 @@ import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.health.HealthMonitor;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
 import dev.usher.gateway.data.spool.SpoolOwner;
@@ -45,7 +46,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
@@ -100,7 +100,7 @@ public final class TestGateway implements AutoCloseable {
     TestGateway(TestGatewayOptions options) {
         this.options = options;
         this.ticker = options.ticker;
-        var transport = options.epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        var transport = options.epoll ? ReadBatching.epoll() : NioIoHandler.newFactory();
         this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor =

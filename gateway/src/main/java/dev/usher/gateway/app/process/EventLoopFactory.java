@@ -3,6 +3,8 @@ package dev.usher.gateway.app.process;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.relay.socket.ReadBatching;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -21,7 +23,13 @@ public final class EventLoopFactory {
 
     /// @param eventLoops null for one for each processor, as far as the memory allows
     public static Vertx forDataPlane(@Nullable Integer eventLoops) {
-        return Vertx.vertx(options(
+        var transport = new ProvidedEpollTransport() {
+            @Override
+            public IoHandlerFactory ioHandlerFactory() {
+                return ReadBatching.epoll();
+            }
+        };
+        return transport.newVertx(options(
                 eventLoops == null
                         ? MemoryBudget.ofThisProcess()
                                 .eventLoops(Runtime.getRuntime().availableProcessors())
@@ -36,10 +44,7 @@ public final class EventLoopFactory {
     ///
     /// @param addresses of its servers, in the order in which they begin to listen
     public static Vertx forServers(VertxOptions options, ServerSockets sockets, List<HostAndPort> addresses) {
-        var transport = new InheritingTransport(sockets, addresses);
-        return transport.available()
-                ? Vertx.builder().with(options).withTransport(transport).build()
-                : Vertx.vertx(options);
+        return new InheritingTransport(sockets, addresses).newVertx(options);
     }
 
     /// Uses the platform's native transport (epoll).

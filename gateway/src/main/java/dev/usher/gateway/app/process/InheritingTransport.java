@@ -8,8 +8,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.ServerChannel;
-import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.transport.Transport;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
@@ -20,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// Vert.x's epoll transport, with the sockets of its servers from [ServerSockets]. Vert.x has no way to listen on a
 /// descriptor, and does not say for which address it wants a channel. So the addresses are named in advance.
 /// *Thread-safe.*
-final class InheritingTransport extends EpollTransport implements Transport {
+final class InheritingTransport extends ProvidedEpollTransport {
 
     private final ServerSockets sockets;
     private final Queue<HostAndPort> addresses;
@@ -56,21 +54,6 @@ final class InheritingTransport extends EpollTransport implements Transport {
             }
         });
         return channel;
-    }
-
-    @Override
-    public String name() {
-        return "epoll";
-    }
-
-    @Override
-    public boolean available() {
-        return isAvailable();
-    }
-
-    @Override
-    public io.vertx.core.spi.transport.Transport implementation() {
-        return this;
     }
 
     /// Fails a server that listens out of turn: it would serve on the inherited socket of another one.

@@ -182,6 +182,9 @@ public final class DatagramRelay {
 
     /// Leaves Directors that may no longer be selected, sends what waits, and ends what has timed out.
     public void check() {
+        if (listener != null && context.socket.isOpen()) {
+            listener.preventLongerDelays();
+        }
         context.loop.handle(() -> {
             checkRoutes();
             context.checkRetiring();

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
+import dev.usher.gateway.data.relay.socket.ReadBatching;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,7 @@ final class ListeningSocket {
 
     private final int bufferBytes;
     private final long delayNanos;
+    private final ReadBatching.History reads = new ReadBatching.History();
     private long windowStartNanos;
     private int datagramsInWindow;
     private boolean stopped;
@@ -46,12 +48,21 @@ final class ListeningSocket {
 
     void start() throws IOException {
         socket.register(context.eventLoop, onReadable);
+        preventLongerDelays();
+    }
+
+    /// Keeps the event loop from pausing for longer than this socket may wait. To be called several times a second.
+    void preventLongerDelays() {
+        if (delayNanos < ReadBatching.PAUSE_NANOS) {
+            ReadBatching.ofThisThread().suspend();
+        }
     }
 
     private void read() {
         if (stopped || !socket.isOpen()) {
             return;
         }
+        ReadBatching.ofThisThread().onRead(reads);
         boolean delay = false;
         try {
             delay = isWorthDelaying(readRound.getAsInt());

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.tcp;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
+import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -26,6 +27,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     /// The state of a Linux socket whose connection is over.
     private static final int TCP_CLOSE = 7;
 
+    private final ReadBatching.History reads = new ReadBatching.History();
     private Listener listener;
     private @Nullable Connected connected;
     private boolean inputEnded;
@@ -226,6 +228,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
+        ReadBatching.ofThisThread().onRead(reads);
         if (!closed && !inputEnded) {
             listener.onReadComplete();
         }

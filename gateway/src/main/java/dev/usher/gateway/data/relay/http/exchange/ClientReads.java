@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.data.relay.socket.ReadBatching;
 import io.netty.channel.Channel;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
@@ -16,6 +17,7 @@ public final class ClientReads extends DefaultMaxMessagesRecvByteBufAllocator {
     private static final int GROWTH = 16;
 
     private final HttpEventLoopState loop;
+    private final ReadBatching.History history = new ReadBatching.History();
     private int nextBytes = BYTES_MIN;
     private long totalBytes;
     private boolean splicing;
@@ -82,6 +84,7 @@ public final class ClientReads extends DefaultMaxMessagesRecvByteBufAllocator {
             /// The next turn probably brings as much. Sizes fall by halves, as a short turn may be a body's tail.
             @Override
             public void readComplete() {
+                ReadBatching.ofThisThread().onRead(history);
                 int fitting = 2 * Integer.highestOneBit(Math.min(totalBytesRead(), TURN_BYTES));
                 nextBytes = Math.max(BYTES_MIN, Math.max(fitting, guess() / 2));
             }
