@@ -96,7 +96,7 @@ public final class RolloutPoller {
                     usingStore = null;
                     if (checks == 1 && waitingForStore.isEmpty()) {
                         // The gateway's start waits for the check that follows the first reads.
-                        checkClusters();
+                        Timers.runAndLogExceptions(this::checkClusters);
                     } else {
                         startNextTransaction();
                     }

@@ -9,6 +9,7 @@ import dev.usher.gateway.data.delivery.SpoolReader;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
+import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -67,7 +68,11 @@ final class SpoolReplays implements RelayGroup, Replays.Environment {
 
     @Override
     public void execute(Runnable task) {
-        state.eventLoop.execute(task);
+        state.eventLoop.execute(() -> {
+            // A replay waits for each chunk from the disk, and would wait for a pause too.
+            ReadBatching.ofThisThread().suspend();
+            task.run();
+        });
     }
 
     @Override

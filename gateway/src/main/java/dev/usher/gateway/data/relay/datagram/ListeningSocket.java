@@ -29,6 +29,7 @@ final class ListeningSocket {
 
     private final int bufferBytes;
     private final long delayNanos;
+    private final boolean toleratesPause;
     private final ReadBatching.History reads = new ReadBatching.History();
     private long windowStartNanos;
     private int datagramsInWindow;
@@ -44,6 +45,9 @@ final class ListeningSocket {
         this.bufferBytes = socket.grantedReceiveBufferBytes();
         long affordable = TimeUnit.MILLISECONDS.toNanos(bufferBytes / BUFFER_BYTES_PER_MILLISECOND);
         this.delayNanos = Math.min(context.settings.batchDelay().toNanos(), affordable);
+        // A pause can begin just before the delay ends.
+        this.toleratesPause =
+                delayNanos >= ReadBatching.PAUSE_NANOS && affordable >= delayNanos + ReadBatching.PAUSE_NANOS;
     }
 
     void start() throws IOException {
@@ -53,7 +57,7 @@ final class ListeningSocket {
 
     /// Keeps the event loop from pausing for longer than this socket may wait. To be called several times a second.
     void preventLongerDelays() {
-        if (delayNanos < ReadBatching.PAUSE_NANOS) {
+        if (!toleratesPause) {
             ReadBatching.ofThisThread().suspend();
         }
     }

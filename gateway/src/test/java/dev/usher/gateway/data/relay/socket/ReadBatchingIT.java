@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,13 +58,35 @@ class ReadBatchingIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"receive_buffer: 64KiB", "batch_delay: 0s"})
+    @ValueSource(strings = {"receive_buffer: 64KiB", "receive_buffer: 1MiB", "batch_delay: 0s"})
     void aUdpListenerWhoseDatagramsMustNotWaitEndsThePauses(String setting) {
         try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
                 .listener("protocol: udp, " + setting)
                 .start()) {
             gateway.runOnEventLoop(this::beginPausing);
             ConnectionFaults.await("no pauses", () -> !isPausing(gateway));
+        }
+    }
+
+    @Test
+    void aReplayEndsThePauses(@TempDir Path dataDir) throws IOException {
+        try (var director = new SocketDirector("a");
+                var gateway = TestGatewayOptions.with()
+                        .directors(director)
+                        .listener("protocol: tcp, framing: auto, spool: {size: 1MiB}")
+                        .dataDir(dataDir)
+                        .start()) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            try (var device = RawClient.connect(gateway.port())) {
+                device.send("message\n");
+            }
+            ConnectionFaults.await("spooled", () -> gateway.ledger().spooled() == 1);
+            gateway.runOnEventLoop(this::beginPausing);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            assertThat(director.readNextConnection()).isEqualTo("message\n");
+            assertThat(isPausing(gateway)).isFalse();
         }
     }
 
