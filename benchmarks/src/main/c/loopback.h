@@ -16,36 +16,36 @@
 
 enum { ENDED = -1, BLOCKED = 0, EVENTS_MAX = 256 };
 
-static void require(bool condition, const char *what) {
+static inline void require(bool condition, const char *what) {
     if (condition) return;
     perror(what);
     exit(1);
 }
 
-static struct sockaddr_in loopback(int port) {
+static inline struct sockaddr_in loopback(int port) {
     return (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
 }
 
-static int new_socket(int flags) {
+static inline int new_socket(int flags) {
     int fd = socket(AF_INET, SOCK_STREAM | flags, 0);
     require(fd >= 0, "socket");
     setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
     return fd;
 }
 
-static int dial(int port, int flags) {
+static inline int dial(int port, int flags) {
     int fd = new_socket(flags);
     struct sockaddr_in address = loopback(port);
     require(connect(fd, (struct sockaddr *)&address, sizeof address) == 0 || errno == EINPROGRESS, "connect");
     return fd;
 }
 
-static void watch(int epoll, int fd, unsigned events, void *owner) {
+static inline void watch(int epoll, int fd, unsigned events, void *owner) {
     require(epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &(struct epoll_event){events, {.ptr = owner}}) == 0, "epoll_ctl");
 }
 
 // Has one version, cipher and group, so that all proxies compute the same.
-static SSL_CTX *tls_context(void) {
+static inline SSL_CTX *tls_context(void) {
     SSL_CTX *context = SSL_CTX_new(TLS_method());
     SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
     SSL_CTX_set_ciphersuites(context, "TLS_AES_128_GCM_SHA256");
@@ -56,7 +56,7 @@ static SSL_CTX *tls_context(void) {
 }
 
 // Turns the result of a read or write into a number of bytes, BLOCKED or ENDED.
-static int outcome(SSL *tls, int result) {
+static inline int outcome(SSL *tls, int result) {
     if (result > 0) return result;
     if (!tls) return result < 0 && errno == EAGAIN ? BLOCKED : ENDED;
     int error = SSL_get_error(tls, result);
@@ -65,10 +65,10 @@ static int outcome(SSL *tls, int result) {
     return ENDED;
 }
 
-static int receive(int fd, SSL *tls, char *into, int size) {
+static inline int receive(int fd, SSL *tls, char *into, int size) {
     return outcome(tls, tls ? SSL_read(tls, into, size) : recv(fd, into, size, MSG_DONTWAIT));
 }
 
-static int transmit(int fd, SSL *tls, const char *from, int size) {
+static inline int transmit(int fd, SSL *tls, const char *from, int size) {
     return outcome(tls, tls ? SSL_write(tls, from, size) : send(fd, from, size, 0));
 }

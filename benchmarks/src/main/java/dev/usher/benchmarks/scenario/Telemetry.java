@@ -53,6 +53,7 @@ public final class Telemetry {
         try (var directory = TemporaryDirectory.create("telemetry")) {
             compile(directory.folder(), "agents");
             compile(directory.folder(), "floor");
+            compile(directory.folder(), "udp-floor");
             for (var protocol :
                     sections.stream().map(Section::protocol).distinct().toList()) {
                 try (var testbed = new Testbed(options, directory.folder(), protocol)) {

@@ -1,7 +1,9 @@
 package dev.usher.benchmarks.scenario;
 
+import dev.usher.benchmarks.director.DeviceDirector;
 import dev.usher.benchmarks.director.DeviceTally.Counter;
 import dev.usher.benchmarks.load.DatagramLoad;
+import dev.usher.benchmarks.scenario.DeviceDirectorProcess.Service;
 import dev.usher.benchmarks.scenario.DeviceProxy.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The section of `telemetry` that compares the CPU time for a datagram with nginx's. *Confined to one thread,* except
-/// that each proxy's load has its own.
+/// The section of `telemetry` that compares the CPU time for a datagram with that of nginx and the floor. *Confined to
+/// one thread,* except that each proxy's load has its own.
 final class UdpSection {
 
     private static final int PER_SECOND = 30_000;
@@ -23,14 +25,20 @@ final class UdpSection {
     private final int perSecond;
     private final AtomicLong sent = new AtomicLong();
 
+    private record Relay(long pid, int port) {
+        Relay(DeviceProxy proxy) {
+            this(proxy.pid(), proxy.port(Listener.UDP));
+        }
+    }
+
     /// The sources keep their ports, so that the proxy keeps its sessions.
     private final class Devices implements Contest.Entrant {
         private final long pid;
         private final DatagramLoad load;
 
-        Devices(DeviceProxy proxy, boolean equalSizes) throws IOException {
-            this.pid = proxy.pid();
-            this.load = new DatagramLoad(List.of(proxy.port(Listener.UDP)), equalSizes);
+        Devices(Relay relay, boolean equalSizes) throws IOException {
+            this.pid = relay.pid();
+            this.load = new DatagramLoad(List.of(relay.port()), equalSizes);
         }
 
         @Override
@@ -54,20 +62,35 @@ final class UdpSection {
     private UdpSection(TelemetryOptions options, DeviceDirectors directors, Findings findings) {
         this.options = options;
         this.directors = directors;
-        this.tables = new RivalTables(findings, List.of(Candidate.NGINX));
+        this.tables = new RivalTables(findings, List.of(Candidate.NGINX, Candidate.FLOOR));
         this.perSecond = options.quick() ? PER_SECOND / 10 : PER_SECOND;
     }
 
     static void run(Testbed testbed, Findings findings) throws IOException, InterruptedException {
         var folder = Files.createDirectory(testbed.inputs().folder().resolve("udp"));
+        var floorPort = HeldPorts.reserve(1).getFirst();
         try (var directors = DeviceDirectors.start(folder);
                 var one = gateway(testbed, folder.resolve("1"), directors);
                 var twin = gateway(testbed, folder.resolve("2"), directors);
-                var nginx = new NginxDeviceProxy(folder, directors)) {
+                var nginx = new NginxDeviceProxy(folder, directors);
+                var floor = floor(testbed, floorPort, directors)) {
+            floor.firstLine();
             var section = new UdpSection(testbed.options(), directors, findings);
-            findings.text(section.compare(one, twin, nginx, false));
-            findings.text(section.compare(one, twin, nginx, true));
+            var least = new Relay(floor.pid(), floorPort);
+            for (var equalSizes : List.of(false, true)) {
+                findings.text(section.compare(new Relay(one), new Relay(twin), new Relay(nginx), least, equalSizes));
+            }
         }
+    }
+
+    private static ChildProcess floor(Testbed testbed, int port, DeviceDirectors directors) {
+        var folder = testbed.inputs().folder();
+        var command = List.of(
+                folder.resolveSibling("udp-floor").toString(),
+                Integer.toString(port),
+                directors.ports(Service.UDP).getFirst().toString(),
+                Integer.toString(DeviceDirector.RECEIVE_BUFFER_BYTES));
+        return ChildProcess.start(folder, "udp-floor", CoreAssignment.PROXY, command);
     }
 
     private static DeviceProxy gateway(Testbed testbed, Path folder, DeviceDirectors directors)
@@ -77,12 +100,13 @@ final class UdpSection {
     }
 
     /// @return a sentence on the datagrams that did not arrive
-    private String compare(DeviceProxy one, DeviceProxy twin, DeviceProxy nginx, boolean equalSizes)
+    private String compare(Relay one, Relay twin, Relay nginx, Relay floor, boolean equalSizes)
             throws IOException, InterruptedException {
         var title = (equalSizes ? "250 bytes, " : "100 to 400 bytes, ") + perSecond + " datagrams a second";
         var twins = List.of(new Devices(one, equalSizes), new Devices(twin, equalSizes));
         try (var contest = new Contest(twins.getFirst(), twins.getLast())) {
             contest.add(Candidate.NGINX, new Devices(nginx, equalSizes));
+            contest.add(Candidate.FLOOR, new Devices(floor, equalSizes));
             contest.warmUp(title, List.of(one.pid(), twin.pid()), options.warmUpSecondsMax());
             var missingBefore = missing();
             for (var round = 0; round < options.roundsOr(6); round++) {
