@@ -9,7 +9,7 @@ introduction: |
   Later versions may add commands, flags and JSON fields; they do not rename or remove any, or change their types.
 exit codes:
   "0": The command did what was asked.
-  "1": The command failed, for example because the gateway refused it or could not be reached. `usher diff` exits with 1 if there is a difference, and with 3 if it fails.
+  "1": The command failed, for example because the gateway refused it or could not be reached. `usher diff` exits with 1 if there is a difference, and with 3 if it fails. `usher status` exits with 3 or 4 for [its findings](../operate/status.md#findings).
   "2": The command line is wrong, for example because of an unknown flag or a missing argument.
   "78": A configuration file, or a file for `usher apply` or `usher diff`, has mistakes.
 shared flags: |
