@@ -139,16 +139,15 @@ final class GatewayCommand extends BaseCommand {
         var program = ProgramFingerprint.identify();
         var watcher = new ConfigurationFileWatcher(file);
         var configuration = load(file);
-        LoggingSetup.install(configuration.log().format());
+        prepareProcess(file, configuration);
         flags.notes()
                 .forEach(
                         note -> System.getLogger(GatewayCommand.class.getName()).log(System.Logger.Level.INFO, note));
-        MemoryBudget.ofThisProcess()
-                .checkEventLoops(file, configuration.gateway().eventLoops());
-        if (configuration.gateway().warmUp() && isWarmUpAllowed()) {
-            var predecessor = takeover ? CommandSocket.pathOf(configuration.gateway()) : null;
-            var serving = new ServingGateway(predecessor, warmUpPeer());
-            WarmUp.run(configuration, serving::exists, context().ticker(), afterStop);
+        if (configuration.gateway().warmUp() && isWarmUpAllowed() && warmUp(configuration, afterStop)) {
+            // An edit during the warm-up, such as the removal of a token, must not be undone for a moment.
+            watcher = new ConfigurationFileWatcher(file);
+            configuration = GatewayConfiguration.loadToRun(file).value();
+            prepareProcess(file, configuration);
         }
         var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
@@ -165,6 +164,28 @@ final class GatewayCommand extends BaseCommand {
             err().println(problem.getMessage());
             return BAD_CONFIGURATION;
         }
+    }
+
+    private static void prepareProcess(Path file, GatewayConfiguration configuration) {
+        LoggingSetup.install(configuration.log().format());
+        MemoryBudget.ofThisProcess()
+                .checkEventLoops(file, configuration.gateway().eventLoops());
+    }
+
+    /// @return false, at once, if no other gateway serves
+    private boolean warmUp(GatewayConfiguration configuration, Runnable afterStop) throws IOException {
+        var settings = configuration.gateway();
+        var serving = new ServingGateway(takeover ? CommandSocket.pathOf(settings) : null, warmUpPeer());
+        if (!serving.exists()) {
+            return false;
+        }
+        var ticker = context().ticker();
+        var predecessor = serving.predecessorProcess();
+        WarmUp.run(configuration, serving::exists, ticker, afterStop);
+        var shutdown = settings.shutdown();
+        var stopLimit = shutdown.readyDelay().plus(shutdown.drainTimeout()).plus(GatewayProcessLifecycle.CLOSE_TIME);
+        predecessor.ifPresent(process -> serving.awaitEndIfStopping(process, stopLimit, ticker));
+        return true;
     }
 
     /// The variable is for gateways without a file, and for files that older versions read too.

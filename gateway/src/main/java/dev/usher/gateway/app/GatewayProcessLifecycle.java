@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 final class GatewayProcessLifecycle {
 
     /// For closing the store, the logs and the event loops.
-    private static final Duration CLOSE_TIME = Duration.ofSeconds(30);
+    static final Duration CLOSE_TIME = Duration.ofSeconds(30);
 
     private final Gateway gateway;
     private final StartupSockets startupSockets;

@@ -1,16 +1,21 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// The other gateway that serves the traffic while this process starts. *Immutable.*
@@ -20,9 +25,42 @@ import org.jspecify.annotations.Nullable;
 record ServingGateway(@Nullable Path predecessor, @Nullable HostAndPort peer) {
 
     private static final int CONNECT_MILLIS = 500;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     boolean exists() {
         return (predecessor != null && runs(predecessor)) || (peer != null && acceptsSoon(peer));
+    }
+
+    /// Empty if there is no predecessor that answers, or if this process cannot see it.
+    Optional<ProcessHandle> predecessorProcess() {
+        if (predecessor == null) {
+            return Optional.empty();
+        }
+        try {
+            return ProcessHandle.of(
+                            new CommandSocketClient(predecessor).status().pid())
+                    .filter(process -> !process.equals(ProcessHandle.current()));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// A predecessor that is stopping offers no takeover, but holds its ports until it ends.
+    void awaitEndIfStopping(ProcessHandle process, Duration limit, Ticker ticker) {
+        if (predecessor == null || runs(predecessor) || hasEnded(process)) {
+            return;
+        }
+        System.getLogger(ServingGateway.class.getName())
+                .log(Level.INFO, "waiting for process {0}, which is stopping, to end", Long.toString(process.pid()));
+        long deadlineNanos = ticker.nanos() + limit.toNanos();
+        while (!hasEnded(process) && ticker.nanos() - deadlineNanos < 0) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    /// `isAlive` would stay true until the parent has collected the exit code.
+    private static boolean hasEnded(ProcessHandle process) {
+        return process.info().command().isEmpty();
     }
 
     private static boolean runs(Path commandSocket) {

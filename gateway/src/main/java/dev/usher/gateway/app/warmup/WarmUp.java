@@ -62,16 +62,14 @@ public final class WarmUp {
         this.thread = Thread.ofPlatform().daemon().name("warm-up").unstarted(task);
     }
 
-    /// Returns at once if no other gateway serves.
+    /// Returns when the code is compiled, the limit has passed, or no other gateway serves any more.
     ///
     /// @param onSignal runs if a signal ends the process meanwhile; this method then never returns
     /// @throws IOException if the process has not got its priority back
     public static void run(
             GatewayConfiguration configuration, BooleanSupplier otherServes, Ticker ticker, Runnable onSignal)
             throws IOException {
-        if (otherServes.getAsBoolean()) {
-            new WarmUp(configuration, otherServes, ticker).run(onSignal);
-        }
+        new WarmUp(configuration, otherServes, ticker).run(onSignal);
     }
 
     private void runPasses() throws Exception {

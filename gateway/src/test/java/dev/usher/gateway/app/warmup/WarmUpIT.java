@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("upgrades")
 class WarmUpIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -117,6 +118,41 @@ class WarmUpIT {
     }
 
     @Test
+    @Tag("full")
+    void aSuccessorStartsWhenAStoppingPredecessorHasFreedItsPorts() throws IOException {
+        peer.close();
+
+        try (var old = start(folder, "5s", ", warm_up_limit: 2m").awaitReady()) {
+            Eventually.holds("it offers a takeover", LIMIT, () -> Files.exists(folder.resolve("data/it.sock")));
+            try (var successor = old.startSuccessor()) {
+                Eventually.holds("the warm-up runs", LIMIT, () -> hasWarmUpFolder(folder));
+
+                old.process().terminate();
+
+                assertThat(old.process().exitCode(60)).isZero();
+                assertThat(successor.process().output()).doesNotContain("already in use");
+                awaitStartLine(successor);
+                successor.awaitReady();
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aGatewayStartsWithTheFileAsItIsAfterTheWarmUp() throws IOException {
+        try (var gateway = start(folder, ", warm_up_limit: 2m")) {
+            Eventually.holds("the warm-up runs", LIMIT, () -> hasWarmUpFolder(folder));
+            var file = folder.resolve("gateway.yaml");
+            Files.writeString(file, Files.readString(file).replace("name: agents", "name: edited"));
+
+            peer.close();
+
+            awaitStartLine(gateway);
+            assertThat(gateway.process().output()).contains("started; listeners: edited on");
+        }
+    }
+
+    @Test
     @Tag("soak")
     void sigtermEndsTheWarmUpAndTheStart() throws IOException {
         var temporary = Files.createDirectory(folder.resolve("tmp"));
@@ -150,6 +186,10 @@ class WarmUpIT {
     }
 
     private GatewayProcess start(Path temporary, String gatewayKeys) {
+        return start(temporary, "0s", gatewayKeys);
+    }
+
+    private GatewayProcess start(Path temporary, String readyDelay, String gatewayKeys) {
         var ports = new LocalPorts();
         var yaml = """
         listeners: [{name: agents, address: "127.0.0.1:0", target: {cluster: logs, service: http}}]
@@ -160,7 +200,7 @@ class WarmUpIT {
                 "it",
                 folder,
                 ports,
-                "{ready_delay: 0s}" + gatewayKeys,
+                "{ready_delay: " + readyDelay + "}" + gatewayKeys,
                 yaml,
                 Map.of(
                         "USHER_WARM_UP",
