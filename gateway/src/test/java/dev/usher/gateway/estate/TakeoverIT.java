@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What `usher gateway --takeover` and `usher reload` do when not everything goes well.
 @Tag("full")
 @Order(1)
+@Tag("upgrades")
 class TakeoverIT {
 
     private static final Duration LIMIT = ReplaceableGateway.LIMIT;

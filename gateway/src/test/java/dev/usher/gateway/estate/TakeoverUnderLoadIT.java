@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Replaces a gateway process again and again, while clients of each protocol send and never try twice.
 @Tag("full")
+@Tag("upgrades")
 class TakeoverUnderLoadIT {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md`.
 @Tag("soak")
+@Tag("upgrades")
 class GoingBackIT {
 
     @TempDir

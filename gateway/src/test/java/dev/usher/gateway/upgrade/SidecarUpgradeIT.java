@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Gateways and sidecars of the released programs together with those of the code under test.
 @Tag("full")
 @Order(1)
+@Tag("upgrades")
 class SidecarUpgradeIT {
 
     private static final String OTHER_HEALTH_CHECK = "health: {check: http, service: http, timeout: 6s}";
