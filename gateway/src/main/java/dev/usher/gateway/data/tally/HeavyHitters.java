@@ -133,6 +133,7 @@ public final class HeavyHitters<K> {
             var counts = of(key);
             counts.add(theirs.count, theirs.bytes);
             counts.addRefused(theirs.refused, theirs.cause);
+            counts.noted |= theirs.noted;
             counts.paidCount += theirs.paidCount;
             counts.paidBytes += theirs.paidBytes;
         });

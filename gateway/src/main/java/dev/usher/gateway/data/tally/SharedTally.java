@@ -29,6 +29,12 @@ public final class SharedTally {
     /// Begins the next step.
     public synchronized ListenerTally take() {
         var taken = sum;
+        // A tally reports a sender at its first message only, which may have come before the previous step had ended.
+        taken.addresses.all().forEach((address, counts) -> {
+            if (counts.noted) {
+                known.onSeen(address);
+            }
+        });
         sum = new ListenerTally(known);
         return taken;
     }

@@ -65,6 +65,26 @@ class KnownSendersTest {
         assertThat(known.onSeen(newcomer)).isTrue();
     }
 
+    @Test
+    void aSenderCountsForAStepAlsoIfItsFirstMessageCameBeforeThePreviousStepHadEnded() {
+        var shared = new SharedTally();
+        for (int step = 0; step < 8; step += 2) {
+            var tally = new ListenerTally(shared.known);
+            tally.onServed(STEADY, null, 1, 100);
+            shared.take();
+            shared.known.endStep(step);
+            tally.onServed(STEADY, null, 1, 100);
+            shared.add(tally);
+            shared.take();
+            shared.known.endStep(step + 1);
+        }
+
+        IntStream.range(8, 11).forEach(shared.known::endStep);
+
+        assertThat(shared.known.silent(SampleFigures.LISTENER))
+                .containsExactly(new SilentSender("0.0.0.1", SampleFigures.LISTENER, 7, 2000));
+    }
+
     private void fill() {
         IntStream.rangeClosed(1, KnownSenders.ADDRESSES_MAX).forEach(i -> known.onServed(IpAddress.v4(i)));
     }
