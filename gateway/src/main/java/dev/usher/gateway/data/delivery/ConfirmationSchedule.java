@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.data.state.HoldStatus;
 import java.time.Duration;
 
 /// The times at which one [SyslogBacklog] asks for confirmations.
@@ -22,8 +23,16 @@ final class ConfirmationSchedule {
         this.originNanos = nowNanos - (long) (((number * GOLDEN_RATIO) % 1) * ADVANCE_MAX * intervalNanos);
     }
 
-    /// Whether one of the times has come within the last `ageNanos`.
+    /// Whether a connection whose first write was `ageNanos` ago has to be confirmed.
+    ///
+    /// A slow Director's close of a young connection looks like that of a proxy which gives up, and its messages
+    /// would be sent again. So the times that meet a young connection are spread over the rest of its interval.
     boolean isDue(long ageNanos, long nowNanos) {
-        return Math.floorMod(nowNanos - originNanos, intervalNanos) < ageNanos;
+        long dueAge = intervalNanos - Math.floorMod(nowNanos - ageNanos - originNanos, intervalNanos);
+        long youth = Math.min(HoldStatus.RETRIES_NANOS, intervalNanos / 2);
+        if (dueAge < youth) {
+            dueAge = youth + (long) ((double) dueAge / youth * (intervalNanos - youth));
+        }
+        return ageNanos >= dueAge;
     }
 }

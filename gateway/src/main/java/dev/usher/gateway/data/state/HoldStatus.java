@@ -17,7 +17,7 @@ public final class HoldStatus {
 
     /// A proxy that connects only at the first byte holds empty connections by itself. It gives up others within this
     /// time.
-    private static final long RETRIES_NANOS = Duration.ofSeconds(5).toNanos();
+    public static final long RETRIES_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// How long an endpoint counts as crowded, or as giving up.
     private static final long CROWDED_NANOS = Duration.ofSeconds(10).toNanos();

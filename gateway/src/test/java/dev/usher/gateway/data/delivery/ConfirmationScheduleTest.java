@@ -24,7 +24,9 @@ class ConfirmationScheduleTest {
             perSecond[age]++;
         }
 
-        assertThat(perSecond[0]).isZero();
-        assertThat(IntStream.of(perSecond)).allMatch(count -> count <= 320);
+        assertThat(IntStream.of(perSecond).limit(5))
+                .as("connections so young that a slow Director's close would not confirm them")
+                .containsOnly(0);
+        assertThat(IntStream.of(perSecond)).allMatch(count -> count <= 390);
     }
 }
