@@ -134,6 +134,8 @@ final class LoopsSection {
         var places = recorded.stream()
                 .filter(event -> String.valueOf(event.getThread().getJavaName()).contains("eventloop"))
                 .map(LoopsSection::place)
+                // An event loop that pauses to collect more work waits for no other thread.
+                .filter(place -> !place.contains(".ReadBatching"))
                 .toList();
         var counts =
                 places.stream().collect(Collectors.groupingBy(place -> place, TreeMap::new, Collectors.counting()));
