@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 final class UntilCompiled {
 
     /// The optimising compiler takes a method after 5,000 calls, and some methods run once for each connection.
-    static final int FAST_ROUNDS = 960;
+    static final int FAST_ROUNDS = 640;
 
     /// Later rounds leave the time to the compilers. Java forgets to compile a method that has not run for 50 ms.
     private static final Duration PAUSE = Duration.ofMillis(15);
 
-    private static final int BUSY_ROUNDS_MAX = 4;
+    private static final int BUSY_ROUNDS_MAX = 6;
 
     private final BooleanSupplier compiling;
     private final Consumer<Duration> sleeper;
