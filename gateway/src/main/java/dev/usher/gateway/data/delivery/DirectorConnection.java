@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.HoldStatus;
 import dev.usher.gateway.data.state.InFlightSlot;
@@ -242,12 +243,18 @@ final class DirectorConnection implements StreamSocket.Listener {
         return endpoint().hold().mayRetry(openedNanos, callbacks.nowNanos());
     }
 
+    /// Whether the close would come when the Director resumes, and so look like that of a proxy which gives up.
+    private boolean isYoungAndPaused() {
+        return endpoint().director().checkedHealth() == DirectorHealth.SILENT
+                && callbacks.nowNanos() - openedNanos < HoldStatus.RETRIES_NANOS;
+    }
+
     private void endOutputIfReached() {
         if (question != null && endpoint().hold().isTrusted()) {
             // The Director takes it only after this connection.
             closeQuestion();
         }
-        if (state != State.QUESTIONED || question != null || !hasFullWindow && mayRetry()) {
+        if (state != State.QUESTIONED || question != null || !hasFullWindow && (mayRetry() || isYoungAndPaused())) {
             return;
         }
         state = State.QUIET;

@@ -118,6 +118,24 @@ class DeliveryScenariosTest {
         assertThat(gateway.routes.all.getFirst().endpoint.hold().isTrusted()).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000, 2_000, 3_000, 6_000})
+    void aDirectorThatPausesGetsNothingTwiceHoweverYoungItsConnectionIs(int ageMillis) {
+        var gateway = start(new SimulatedSetup(
+                SimulatedSetup.Transport.TCP, 0, false, AMPLE, false, true, false, false, 2, 30_000, 60_000));
+        gateway.receive(0, 1);
+        gateway.receive(1, 1);
+        pass(gateway, ageMillis);
+
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
+        pass(gateway, 2_000);
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.RUNNING);
+        pass(gateway, 40_000);
+
+        assertThat(gateway.counters.ledger.balance().confirmed()).isEqualTo(2);
+        assertThat(gateway.counters.of(Outcome.POSSIBLY_DUPLICATED).sum()).isZero();
+    }
+
     /// With a `tcp` check, and messages that are dealt out to all Directors.
     private static SimulatedProcess start(SimulatedSetup.Transport transport, int spoolBytes, int directors) {
         return start(transport, spoolBytes, directors, SimulatedSetup.CONFIRM_TIMEOUT_MILLIS);
@@ -125,21 +143,12 @@ class DeliveryScenariosTest {
 
     private static SimulatedProcess start(
             SimulatedSetup.Transport transport, int spoolBytes, int directors, int confirmTimeoutMillis) {
-        var world = new SimulatedWorld(
-                1,
-                _ -> new SimulatedSetup(
-                        transport,
-                        spoolBytes,
-                        false,
-                        AMPLE,
-                        true,
-                        true,
-                        true,
-                        false,
-                        directors,
-                        8000,
-                        confirmTimeoutMillis),
-                null);
+        return start(new SimulatedSetup(
+                transport, spoolBytes, false, AMPLE, true, true, true, false, directors, 8000, confirmTimeoutMillis));
+    }
+
+    private static SimulatedProcess start(SimulatedSetup setup) {
+        var world = new SimulatedWorld(1, _ -> setup, null);
         world.audit.allowResends();
         var gateway = new SimulatedProcess(world, () -> {});
         pass(gateway, 1_000);
