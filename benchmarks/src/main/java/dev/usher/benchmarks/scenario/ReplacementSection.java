@@ -13,6 +13,7 @@ final class ReplacementSection {
     private static final int POLLS_PER_SECOND = 20;
 
     private static final String BEFORE = "old process before";
+    private static final String STARTING = "old process while Java starts";
     private static final String DURING = "old process during the warm-up";
     private static final String NEW = "new process";
     private static final String WARM = "warm process";
@@ -62,16 +63,24 @@ final class ReplacementSection {
     private Candidate replace(ChildProcess old, Agents agents) throws IOException, InterruptedException {
         agents.begin(TAKEOVER_SECONDS_MAX, workload.rate());
         var successor = testbed.takeOver();
-        for (var poll = 0; !old.errorOutput().contains("has taken over"); poll++) {
-            successor.proxyProcess().requireRunning();
-            if (poll == TAKEOVER_SECONDS_MAX * POLLS_PER_SECOND) {
-                throw new IOException("old gateway: still serving (expected: taken over)");
-            }
-            Thread.sleep(1000 / POLLS_PER_SECOND);
-        }
+        awaitLog(successor.proxyProcess(), "warming up for", successor);
+        samples.add(STARTING, agents.stop());
+        agents.begin(TAKEOVER_SECONDS_MAX, workload.rate());
+        awaitLog(old, "has taken over", successor);
         samples.add(DURING, agents.stop());
         agents.follow(successor);
         return successor;
+    }
+
+    private static void awaitLog(ChildProcess gateway, String text, Candidate successor)
+            throws IOException, InterruptedException {
+        for (var poll = 0; !gateway.errorOutput().contains(text); poll++) {
+            successor.proxyProcess().requireRunning();
+            if (poll == TAKEOVER_SECONDS_MAX * POLLS_PER_SECOND) {
+                throw new IOException("takeover: stuck (expected: \"" + text + "\" in a gateway's log)");
+            }
+            Thread.sleep(1000 / POLLS_PER_SECOND);
+        }
     }
 
     private void report(Findings findings) {
@@ -80,11 +89,14 @@ final class ReplacementSection {
                 "A takeover with " + workload.title() + ". All proxies share one core, and no request may fail."
                         + " In its first minute, the new process runs beside a warm process. HAProxy then runs beside that one for 10 s.",
                 "Figure | Usher | Against | That has | Ratio | Target");
-        row(table, "p99 in ms until the takeover", DURING, BEFORE, Agents.Sample::p99Millis, 1.5);
+        row(table, "p99 in ms while Java starts", STARTING, BEFORE, Agents.Sample::p99Millis, 1.5);
+        row(table, "p99 in ms from then until the takeover", DURING, BEFORE, Agents.Sample::p99Millis, 1.5);
         row(table, "CPU µs in the first minute", NEW, WARM, Agents.Sample::cpuMicros, 1.1);
         row(table, "p99 in ms in the first minute", NEW, Candidate.HAPROXY, Agents.Sample::p99Millis, 2);
-        findings.text("The takeover came %s s after the new process's start."
-                .formatted(samples.estimate(DURING, Agents.Sample::seconds).text(0)));
+        findings.text("The warm-up began %s s after the new process's start, and the takeover came %s s later."
+                .formatted(
+                        samples.estimate(STARTING, Agents.Sample::seconds).text(0),
+                        samples.estimate(DURING, Agents.Sample::seconds).text(0)));
     }
 
     private void row(
