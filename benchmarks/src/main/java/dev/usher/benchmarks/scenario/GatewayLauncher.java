@@ -67,6 +67,8 @@ record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
     /// Returns at once.
     Candidate launch(String cores, String... flags) {
         var command = new ArrayList<>(List.of(
+                "env",
+                "USHER_WARM_UP=true",
                 "taskset",
                 "-c",
                 cores,
