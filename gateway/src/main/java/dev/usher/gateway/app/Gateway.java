@@ -189,6 +189,7 @@ final class Gateway {
             try {
                 control.reconciler().applyConfiguration(next);
                 data.loopGuard().setListeners(next.listeners());
+                data.health().setListeners(next.listeners());
             } catch (RuntimeException e) {
                 control.reconciler().applyConfiguration(previous);
                 throw e;

@@ -65,9 +65,13 @@ final class EjectedEndpointRecovery implements ProbeListener {
         stop();
         check = newCheck;
         successesInARow = 0;
-        running = ejection != null && ejection.udp()
+        running = checksByUdp()
                 ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
                 : dependencies.scheduler().start(newCheck, this);
+    }
+
+    private boolean checksByUdp() {
+        return ejection != null && dependencies.transports().checksByUdp(endpoint, ejection);
     }
 
     synchronized void stop() {
@@ -86,6 +90,10 @@ final class EjectedEndpointRecovery implements ProbeListener {
         boolean recovered;
         synchronized (this) {
             if (running == null || ejection == null || check == null) {
+                return;
+            }
+            if (checksByUdp() != (running instanceof DirectorUdpPortCheck)) {
+                restart(check);
                 return;
             }
             successesInARow = result.ok() && !endpoint.hold().isFailing() ? successesInARow + 1 : 0;

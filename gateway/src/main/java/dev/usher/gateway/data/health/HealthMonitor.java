@@ -2,6 +2,7 @@ package dev.usher.gateway.data.health;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
@@ -67,6 +68,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 new HealthMonitorDependencies(
                         HealthCheckScheduler.overNetwork(
                                 new BatchingTimers(timers, ticker), () -> directorStates.size() > FEW_DIRECTORS),
+                        new ServiceTransports(),
                         onChange,
                         ticker,
                         timers,
@@ -109,6 +111,11 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
             }
         }
         rotations = readers;
+    }
+
+    /// To be called at each reload, as ejected ports are checked by the protocol that listeners use for them.
+    public void setListeners(List<ListenerSettings> listeners) {
+        dependencies.transports().setListeners(listeners);
     }
 
     private Set<DirectorRuntimeState> statesOf(ConfigurationSnapshot snapshot, Predicate<Director> test) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param clientCertificate for Directors that ask for a certificate; null for none
 record HealthMonitorDependencies(
         HealthCheckScheduler scheduler,
+        ServiceTransports transports,
         Runnable onChange,
         Ticker ticker,
         Timers timers,

@@ -35,7 +35,10 @@ class DirectorHealthMonitorTest {
         var check = Objects.requireNonNull(HealthCheckTargetAndSchedule.checkFor(
                 cluster, cluster.directors().getFirst(), null));
         var monitor = DirectorHealthMonitor.start(
-                state, check, new HealthMonitorDependencies(checks, () -> {}, time, time, (_, _) -> {}, null));
+                state,
+                check,
+                new HealthMonitorDependencies(
+                        checks, new ServiceTransports(), () -> {}, time, time, (_, _) -> {}, null));
         var endpoints = new EndpointOutlierDetector(
                 new ClusterBalancingState(cluster, directorStates, new RetryBudget(cluster.retries(), 1, 0), 0),
                 SampleClusters.HTTP);

@@ -42,6 +42,7 @@ class HealthMonitorTest {
             directorStates,
             new HealthMonitorDependencies(
                     checks,
+                    new ServiceTransports(),
                     ReportedHealthChange.addingTo(emitted),
                     time,
                     time,
