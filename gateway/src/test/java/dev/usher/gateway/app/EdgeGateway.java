@@ -34,10 +34,12 @@ final class EdgeGateway implements AutoCloseable {
     static final String TARGET = "target: {cluster: one, service: http}";
 
     final LocalPorts ports = new LocalPorts();
+    final int syslogPort = ports.findFree();
     final List<String> syslogLines = new CopyOnWriteArrayList<>();
     final UdpPeer datagrams = new UdpPeer();
-    private final StubDirector syslog = StubDirector.scripted(
+    private final StubDirector syslog = StubDirector.onPort(
             "syslog",
+            syslogPort,
             connection -> new BufferedReader(
                             new InputStreamReader(connection.socket().getInputStream(), StandardCharsets.US_ASCII))
                     .lines()

@@ -74,17 +74,22 @@ public final class StubDirector implements AutoCloseable {
 
     /// Starts a Director that runs `script` for each connection.
     public static StubDirector scripted(String name, Script script) {
-        return start(name, ServerSocketFactory.getDefault(), script);
+        return onPort(name, 0, script);
+    }
+
+    /// The same on a port that the test has reserved.
+    public static StubDirector onPort(String name, int port, Script script) {
+        return start(name, ServerSocketFactory.getDefault(), port, script);
     }
 
     /// The same with TLS.
     public static StubDirector withTls(String name, SSLContext context, Script script) {
-        return start(name, context.getServerSocketFactory(), script);
+        return start(name, context.getServerSocketFactory(), 0, script);
     }
 
-    private static StubDirector start(String name, ServerSocketFactory sockets, Script script) {
+    private static StubDirector start(String name, ServerSocketFactory sockets, int port, Script script) {
         try {
-            var server = sockets.createServerSocket(0, 512, InetAddress.getLoopbackAddress());
+            var server = sockets.createServerSocket(port, 512, InetAddress.getLoopbackAddress());
             var director = new StubDirector(name, server, script);
             Thread.ofVirtual().start(director::accept);
             return director;

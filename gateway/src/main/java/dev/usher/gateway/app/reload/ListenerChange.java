@@ -3,6 +3,7 @@ package dev.usher.gateway.app.reload;
 import dev.usher.foundation.address.BindFailure;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerReload;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
@@ -121,7 +122,7 @@ public final class ListenerChange {
                 rollBack();
             }
         }
-        ending.forEach(old -> old.keepPolicy(!hasSuccessorOfItsKind(old.settings())));
+        ending.forEach(old -> old.prepareEnd(protocolOfSuccessor(old.settings())));
     }
 
     /// If systemd holds the old socket too, closing it frees nothing, and the listener could not get it back.
@@ -184,13 +185,13 @@ public final class ListenerChange {
         return settings.protocol() instanceof UdpListenerSettings;
     }
 
-    /// Whether a new listener has the same name and protocol. If so, its routes and access rules apply to the old one's
-    /// last connections.
-    private boolean hasSuccessorOfItsKind(ListenerSettings old) {
+    /// Null if no new listener has the same name.
+    private @Nullable ListenerProtocol protocolOfSuccessor(ListenerSettings old) {
         return planned.stream()
-                .map(listener -> listener.settings)
-                .anyMatch(next -> next.name().equals(old.name())
-                        && next.protocol().name() == old.protocol().name());
+                .filter(next -> next.settings.name().equals(old.name()))
+                .map(next -> next.settings.protocol())
+                .findFirst()
+                .orElse(null);
     }
 
     /// Undoes everything.
@@ -204,7 +205,7 @@ public final class ListenerChange {
                 listener.certificates.close();
             }
         }
-        ending.forEach(old -> old.keepPolicy(false));
+        ending.forEach(BoundListener::cancelEnd);
         for (var old : released) {
             try {
                 old.listenAgain();

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.listener;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
@@ -61,6 +62,9 @@ public final class ListenerContext {
 
     /// Routes and access rules for its last connections, once snapshots no longer have them.
     private volatile @Nullable ListenerPolicy lastPolicy;
+
+    /// Null unless its successor reaches Directors by the other of UDP and TCP.
+    private volatile @Nullable FormerTargets formerTargets;
 
     /// When its last connections are cut; null while it listens.
     private volatile @Nullable Long closeDeadlineNanos;
@@ -136,15 +140,43 @@ public final class ListenerContext {
     /// Null until a snapshot has the listener.
     public @Nullable ListenerPolicy policy(ConfigurationSnapshot snapshot) {
         var last = lastPolicy;
-        return last == null ? snapshot.listener(name) : last;
+        if (last != null) {
+            return last;
+        }
+        var former = formerTargets;
+        return former != null && former.areUnchangedIn(snapshot) ? former.policy : snapshot.listener(name);
     }
 
     public @Nullable ListenerPolicy policy() {
         return policy(shared.snapshots().current());
     }
 
-    public void keepPolicy(boolean keep) {
-        lastPolicy = keep ? policy() : null;
+    /// False if the ports in `snapshot` are meant for another protocol. The listener then has no Director.
+    public boolean mayUseDirectors(ConfigurationSnapshot snapshot) {
+        var former = formerTargets;
+        return former == null || former.areUnchangedIn(snapshot);
+    }
+
+    /// Keeps what the next snapshot will no longer say about this listener. The routes and access rules of a
+    /// successor with the same protocols apply to its last connections.
+    ///
+    /// @param successor that of the next listener with its name; null if there is none
+    public void prepareEnd(@Nullable ListenerProtocol successor) {
+        var own = settings().protocol();
+        var snapshot = shared.snapshots().current();
+        var policy = policy(snapshot);
+        if (successor == null || successor.name() != own.name()) {
+            lastPolicy = policy;
+        }
+        if (policy != null && successor != null && successor.sendsDatagrams() != own.sendsDatagrams()) {
+            formerTargets = new FormerTargets(policy, snapshot);
+        }
+    }
+
+    /// Undoes [#prepareEnd].
+    public void cancelEnd() {
+        lastPolicy = null;
+        formerTargets = null;
     }
 
     public void open() {

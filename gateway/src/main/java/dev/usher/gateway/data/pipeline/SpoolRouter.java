@@ -26,7 +26,7 @@ final class SpoolRouter {
         this.listener = listener;
         this.state = state;
         this.queue = queue;
-        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
+        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol(), listener::mayUseDirectors);
     }
 
     /// Null while there is no route, or its cluster is missing or disabled.

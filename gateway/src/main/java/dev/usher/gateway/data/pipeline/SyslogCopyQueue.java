@@ -67,7 +67,8 @@ final class SyslogCopyQueue extends CopyQueue {
             super(
                     SyslogCopyQueue.this,
                     main.listenerSettings,
-                    new ServiceDirectorSelector(main.state.clusters, original, main.settings),
+                    new ServiceDirectorSelector(
+                            main.state.clusters, original, main.settings, main.listener::mayUseDirectors),
                     main.origin);
             this.original = original;
             this.allocator = allocator;

@@ -116,7 +116,10 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
                 client.settings(),
                 state,
                 new ServiceDirectorSelector(
-                        state.clusters, authenticated, client.settings().protocol()),
+                        state.clusters,
+                        authenticated,
+                        client.settings().protocol(),
+                        client.admitted().listener()::mayUseDirectors),
                 client.origin());
         this.registry = registry;
         this.splicer = state.http.loop.splicer;

@@ -39,7 +39,7 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         super(key, openFiles);
         this.original = new AuthenticatedExchange(routed, null);
         this.selector = new ServiceDirectorSelector(
-                state.clusters, original, listener.settings().protocol());
+                state.clusters, original, listener.settings().protocol(), listener::mayUseDirectors);
         this.filesPerSession = openFiles.filesOf(listener);
         this.relay = new DatagramRelay(context.forCopy(target, this, counters));
     }

@@ -90,7 +90,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         this.openFiles = openFiles;
         this.filesPerSession = openFiles.filesOf(listener);
         this.socket = socket;
-        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol());
+        this.selectors = new RouteSelectors(state.clusters, listener.settings().protocol(), listener::mayUseDirectors);
         var meters = listener.meters;
         var settings = (UdpListenerSettings) listener.settings().protocol();
         var backlogs = new DatagramBacklogs(

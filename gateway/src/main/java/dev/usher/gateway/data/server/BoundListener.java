@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoops;
@@ -64,9 +65,14 @@ public final class BoundListener {
         context.update(next, certificates);
     }
 
-    /// Whether its connections keep the routes and access rules that it has now, when a snapshot drops them.
-    public void keepPolicy(boolean keep) {
-        context.keepPolicy(keep);
+    /// To be called before the snapshot of its successor is published; see [ListenerContext#prepareEnd].
+    public void prepareEnd(@Nullable ListenerProtocol successor) {
+        context.prepareEnd(successor);
+    }
+
+    /// Undoes [#prepareEnd].
+    public void cancelEnd() {
+        context.cancelEnd();
     }
 
     /// Accepts nothing more, and waits until that is so; what was accepted goes on.

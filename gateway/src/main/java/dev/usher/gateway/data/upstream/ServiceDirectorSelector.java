@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
@@ -19,6 +20,7 @@ import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Selects among the Directors of the service that a TCP connection or a route of a UDP socket leads to. *Confined to
@@ -26,15 +28,25 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceDirectorSelector implements DirectorSelector {
     private final EventLoopClusters clusters;
     private final Traffic traffic;
+    private final Predicate<ConfigurationSnapshot> mayUseDirectors;
     private AuthenticatedExchange exchange;
     private @Nullable DirectorChoice lastChoice;
 
+    /// @param mayUseDirectors false for a snapshot whose ports are not meant for `protocol`
     public ServiceDirectorSelector(
-            EventLoopClusters clusters, AuthenticatedExchange exchange, ListenerProtocol protocol) {
-        this(clusters, exchange, Traffic.ofDevices(protocol));
+            EventLoopClusters clusters,
+            AuthenticatedExchange exchange,
+            ListenerProtocol protocol,
+            Predicate<ConfigurationSnapshot> mayUseDirectors) {
+        this(clusters, exchange, Traffic.ofDevices(protocol), mayUseDirectors);
     }
 
-    private ServiceDirectorSelector(EventLoopClusters clusters, AuthenticatedExchange exchange, Traffic traffic) {
+    private ServiceDirectorSelector(
+            EventLoopClusters clusters,
+            AuthenticatedExchange exchange,
+            Traffic traffic,
+            Predicate<ConfigurationSnapshot> mayUseDirectors) {
+        this.mayUseDirectors = mayUseDirectors;
         this.traffic = traffic;
         this.clusters = clusters;
         this.exchange = exchange;
@@ -42,7 +54,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     @Override
     public ServiceDirectorSelector copy() {
-        return new ServiceDirectorSelector(clusters, exchange, traffic);
+        return new ServiceDirectorSelector(clusters, exchange, traffic, mayUseDirectors);
     }
 
     /// Selects from another cluster or service from now on.
@@ -171,6 +183,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     private @Nullable ServicePools service() {
-        return clusters.service(exchange.routed());
+        var service = clusters.service(exchange.routed());
+        return mayUseDirectors.test(clusters.appliedSnapshot()) ? service : null;
     }
 }
