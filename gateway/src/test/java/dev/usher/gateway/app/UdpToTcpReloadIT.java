@@ -60,7 +60,7 @@ class UdpToTcpReloadIT {
 
     @Test
     void aRunningReplaySendsNoDatagramToTheNewService() throws IOException {
-        beginReplay();
+        beginReplay(50);
 
         edit(target("udp", "one", "udp"), target("tcp", "one", "syslog"));
 
@@ -69,15 +69,21 @@ class UdpToTcpReloadIT {
 
     @Test
     void aRunningReplaySendsNoDatagramToTheNewPortOfItsService() throws IOException {
-        beginReplay();
+        beginReplay(50);
 
-        edit(
-                "director_protocol: udp",
-                "director_protocol: tcp",
-                "udp: " + gateway.datagrams.port(),
-                "udp: " + gateway.syslogPort);
+        changeProtocolAndPort();
 
         assertAllArrive();
+    }
+
+    @Test
+    void whatWasReplayedIsNotRepeatedAtTheNewPort() throws IOException {
+        beginReplay(1);
+
+        changeProtocolAndPort();
+
+        assertAllArrive();
+        assertThat(gateway.syslogLines).isEmpty();
     }
 
     @Test
@@ -102,6 +108,14 @@ class UdpToTcpReloadIT {
         }
     }
 
+    private void changeProtocolAndPort() throws IOException {
+        edit(
+                "director_protocol: udp",
+                "director_protocol: tcp",
+                "udp: " + gateway.datagrams.port(),
+                "udp: " + gateway.syslogPort);
+    }
+
     private void spoolUntilAllAreEjected(String service) {
         spool(1);
         for (var director : List.of("d-1", "d-2", "d-3")) {
@@ -124,9 +138,9 @@ class UdpToTcpReloadIT {
         edit("clusters:\n", "clusters:\n" + down, "cluster: one", "cluster: down");
     }
 
-    private void beginReplay() throws IOException {
+    private void beginReplay(int count) throws IOException {
         startWithoutDirectors();
-        spool(50);
+        spool(count);
         edit("cluster: down", "cluster: one");
         gateway.datagrams.await(0);
     }

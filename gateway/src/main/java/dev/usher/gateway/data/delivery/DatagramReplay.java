@@ -101,6 +101,12 @@ public final class DatagramReplay extends Replay {
         }
     }
 
+    /// After a stop, sent rounds are soon deleted or rewound. The successor would repeat them all.
+    @Override
+    boolean isStuck() {
+        return super.isStuck() && sentRounds() == 0;
+    }
+
     private boolean hasLongDoubt() {
         return lastDirectors != null
                 && Receipt.ByHealthyTime.INSTANCE

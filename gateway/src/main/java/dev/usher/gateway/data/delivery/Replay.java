@@ -171,6 +171,11 @@ public abstract class Replay {
         return sent.isEmpty() && reader.isIdle();
     }
 
+    /// Whether a listener that ends gains nothing by waiting for this replay.
+    boolean isStuck() {
+        return reader.isBlocked();
+    }
+
     /// Releases all that it holds. What is not deleted stays in the spool.
     final void close() {
         reader.stop();

@@ -47,7 +47,7 @@ public final class Replays {
             var queue = replay.reader.queue;
             guard(queue, () -> {
                 if (finishing
-                        ? replay.isIdle() || replay.reader.isBlocked()
+                        ? replay.isIdle() || replay.isStuck()
                         : replay.isIdle() && queue.undeliveredMessages() == 0) {
                     end(queue);
                 } else {
