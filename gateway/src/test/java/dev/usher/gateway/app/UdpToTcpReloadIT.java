@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,26 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    void theReplayOfARenamedListenerSendsNoDatagramToTheNewPort() throws IOException {
+        beginReplay(50);
+
+        changeProtocolAndPort("name: logs", "name: renamed");
+        edit("name: renamed", "name: logs");
+
+        assertAllArrive();
+    }
+
+    @Test
+    void theReplayOfARemovedListenerSendsNoDatagramToAPortOfALaterReload() throws IOException {
+        beginReplay(50);
+
+        edit("name: logs", "name: other", target("udp", "one", "udp"), target("udp", "down", "udp"));
+        changeProtocolAndPort("name: other", "name: logs", "cluster: down", "cluster: one");
+
+        assertAllArrive();
+    }
+
+    @Test
     void whatWasReplayedIsNotRepeatedAtTheNewPort() throws IOException {
         beginReplay(1);
 
@@ -108,12 +129,13 @@ class UdpToTcpReloadIT {
         }
     }
 
-    private void changeProtocolAndPort() throws IOException {
-        edit(
+    private void changeProtocolAndPort(String... otherEdits) throws IOException {
+        var edits = Stream.of(
                 "director_protocol: udp",
                 "director_protocol: tcp",
                 "udp: " + gateway.datagrams.port(),
                 "udp: " + gateway.syslogPort);
+        edit(Stream.concat(edits, Stream.of(otherEdits)).toArray(String[]::new));
     }
 
     private void spoolUntilAllAreEjected(String service) {

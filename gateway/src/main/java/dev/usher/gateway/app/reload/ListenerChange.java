@@ -3,7 +3,6 @@ package dev.usher.gateway.app.reload;
 import dev.usher.foundation.address.BindFailure;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
-import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerReload;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
@@ -122,7 +121,8 @@ public final class ListenerChange {
                 rollBack();
             }
         }
-        ending.forEach(old -> old.prepareEnd(protocolOfSuccessor(old.settings())));
+        var next = planned.stream().map(listener -> listener.settings).toList();
+        ending.forEach(old -> old.prepareEnd(next));
     }
 
     /// If systemd holds the old socket too, closing it frees nothing, and the listener could not get it back.
@@ -183,15 +183,6 @@ public final class ListenerChange {
 
     private static boolean isUdp(ListenerSettings settings) {
         return settings.protocol() instanceof UdpListenerSettings;
-    }
-
-    /// Null if no new listener has the same name.
-    private @Nullable ListenerProtocol protocolOfSuccessor(ListenerSettings old) {
-        return planned.stream()
-                .filter(next -> next.settings.name().equals(old.name()))
-                .map(next -> next.settings.protocol())
-                .findFirst()
-                .orElse(null);
     }
 
     /// Undoes everything.

@@ -1,9 +1,11 @@
 package dev.usher.gateway.data.listener;
 
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,6 +25,20 @@ final class FormerTargets {
         this.policy = policy;
         this.before = before;
         this.last = new Comparison(before.version(), true);
+    }
+
+    /// Whether a new port of one of the services of `removed` may be meant for the other of UDP and TCP. If no listener
+    /// uses the service any more, only TCP may try such a port, because a connection shows the mistake.
+    static boolean mayChangeTransport(ListenerSettings removed, List<ListenerSettings> next) {
+        boolean udp = removed.protocol().sendsDatagrams();
+        return RoutingRule.servicesOf(removed.routes()).stream().anyMatch(service -> {
+            var transports = next.stream()
+                    .filter(listener ->
+                            RoutingRule.servicesOf(listener.routes()).contains(service))
+                    .map(listener -> listener.protocol().sendsDatagrams())
+                    .toList();
+            return transports.isEmpty() ? udp : !transports.contains(udp);
+        });
     }
 
     /// Whether `snapshot` has all the targets, with the same ports.

@@ -3,7 +3,6 @@ package dev.usher.gateway.data.listener;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
-import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
@@ -63,7 +62,7 @@ public final class ListenerContext {
     /// Routes and access rules for its last connections, once snapshots no longer have them.
     private volatile @Nullable ListenerPolicy lastPolicy;
 
-    /// Null unless its successor reaches Directors by the other of UDP and TCP.
+    /// Null unless new ports of its services may be meant for the other of UDP and TCP.
     private volatile @Nullable FormerTargets formerTargets;
 
     /// When its last connections are cut; null while it listens.
@@ -160,15 +159,23 @@ public final class ListenerContext {
     /// Keeps what the next snapshot will no longer say about this listener. The routes and access rules of a
     /// successor with the same protocols apply to its last connections.
     ///
-    /// @param successor that of the next listener with its name; null if there is none
-    public void prepareEnd(@Nullable ListenerProtocol successor) {
+    /// @param next the listeners after the reload; the one with its name is its successor
+    public void prepareEnd(List<ListenerSettings> next) {
+        var successor = next.stream()
+                .filter(listener -> listener.name().equals(name))
+                .map(ListenerSettings::protocol)
+                .findFirst()
+                .orElse(null);
         var own = settings().protocol();
         var snapshot = shared.snapshots().current();
         var policy = policy(snapshot);
         if (successor == null || successor.name() != own.name()) {
             lastPolicy = policy;
         }
-        if (policy != null && successor != null && successor.sendsDatagrams() != own.sendsDatagrams()) {
+        boolean changesTransport = successor == null
+                ? FormerTargets.mayChangeTransport(settings(), next)
+                : successor.sendsDatagrams() != own.sendsDatagrams();
+        if (policy != null && changesTransport) {
             formerTargets = new FormerTargets(policy, snapshot);
         }
     }

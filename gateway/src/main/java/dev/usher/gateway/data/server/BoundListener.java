@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A listener whose socket is bound. Its methods block, and are not for an event loop. *Confined to one thread at a
@@ -66,8 +66,8 @@ public final class BoundListener {
     }
 
     /// To be called before the snapshot of its successor is published; see [ListenerContext#prepareEnd].
-    public void prepareEnd(@Nullable ListenerProtocol successor) {
-        context.prepareEnd(successor);
+    public void prepareEnd(List<ListenerSettings> next) {
+        context.prepareEnd(next);
     }
 
     /// Undoes [#prepareEnd].
