@@ -29,10 +29,9 @@ import java.util.zip.DataFormatException;
 public final class Traces {
 
     static final int DIRECTORS = 8;
-    static final int SMALL_PER_SECOND = 2000;
 
-    private static final int BATCHES_PER_SECOND = 300;
-    private static final int QUICK_BATCHES_PER_SECOND = 100;
+    private static final Rates RATES = new Rates(300, 2000);
+    private static final Rates QUICK_RATES = new Rates(100, 2000);
     private static final int DIFFERENT_BATCHES = 100;
     private static final int LARGE_BYTES_MAX = 20 << 20;
     private static final int SMALL_CONNECTIONS = 16;
@@ -46,8 +45,13 @@ public final class Traces {
     private final TraceLoad load;
     private final Exports large;
     private final int largeSpans;
+    private final Rates rates;
 
-    private Traces(Candidate gateway, SpanSinks sinks, TraceLoad load) {
+    /// What is sent each second. A run fails on a machine that cannot keep up with it.
+    record Rates(int batches, int smallRequests) {}
+
+    private Traces(Candidate gateway, SpanSinks sinks, TraceLoad load, Rates rates) {
+        this.rates = rates;
         this.gateway = gateway;
         this.sinks = sinks;
         this.load = load;
@@ -76,13 +80,13 @@ public final class Traces {
     public static void main(String[] args) throws IOException, InterruptedException, DataFormatException {
         var options = Options.parse(args);
         Comparison.requireCores();
-        run(options, List.of(args).contains("--quick") ? QUICK_BATCHES_PER_SECOND : BATCHES_PER_SECOND);
+        run(options, List.of(args).contains("--quick") ? QUICK_RATES : RATES);
         System.exit(0);
     }
 
     /// Fails if a request does, or if the Directors count other spans than were sent.
-    static void run(Options options, int perSecond) throws IOException, InterruptedException, DataFormatException {
-        var results = new TracesReport(options.runLength(), perSecond);
+    static void run(Options options, Rates rates) throws IOException, InterruptedException, DataFormatException {
+        var results = new TracesReport(options.runLength(), rates);
         var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try (var temporary = TemporaryDirectory.create("traces");
                 var directors = DirectorProcess.start(temporary.folder(), DIRECTORS, HttpProtocol.HTTP1)) {
@@ -98,10 +102,11 @@ public final class Traces {
                         gateway,
                         sinks,
                         new TraceLoad(
-                                vertx, gateway.plainPort(), inputs.request().token()));
+                                vertx, gateway.plainPort(), inputs.request().token()),
+                        rates);
                 correctness.await(gateway);
                 correctness.check(gateway);
-                traces.measureCpu(options.runLength(), perSecond, results);
+                traces.measureCpu(options.runLength(), results);
                 traces.measureLatency(
                         options.runLength(), small, inputs.directorPorts().getFirst(), results);
             }
@@ -129,13 +134,13 @@ public final class Traces {
                 .toList();
     }
 
-    private void measureCpu(RunLength length, int perSecond, TracesReport results) throws DataFormatException {
+    private void measureCpu(RunLength length, TracesReport results) throws DataFormatException {
         var warmUpRounds = Math.ceilDiv(length.warmUpSeconds(), rows.size());
         for (var round = -warmUpRounds; round < length.rounds(); round++) {
             var order = List.copyOf(rows.entrySet());
             for (var row : round % 2 == 0 ? order : order.reversed()) {
                 var meter = CpuMeter.start(gateway.proxyProcess().pid());
-                var batches = load.send(row.getValue(), perSecond, WINDOW);
+                var batches = load.send(row.getValue(), rates.batches(), WINDOW);
                 var byCompiler = meter.nanosBy("Compiler");
                 requireArrived((long) batches * TraceBatches.SPANS);
                 if (round >= 0) {
@@ -177,8 +182,8 @@ public final class Traces {
         return latencies;
     }
 
-    private static Latencies sendSmall(OpenLoop small, int port, Duration window) throws InterruptedException {
-        var latencies = small.run(LoadTarget.plain(port), SMALL_CONNECTIONS, SMALL_PER_SECOND, window);
+    private Latencies sendSmall(OpenLoop small, int port, Duration window) throws InterruptedException {
+        var latencies = small.run(LoadTarget.plain(port), SMALL_CONNECTIONS, rates.smallRequests(), window);
         if (latencies.failures() > 0) {
             throw new IllegalStateException("small requests: " + latencies.failures() + " failed (expected: 0)");
         }

@@ -22,14 +22,14 @@ final class TracesReport {
     static final String INFLATING = "inflating alone";
 
     private final RunLength length;
-    private final int perSecond;
+    private final Traces.Rates rates;
     private final Map<String, List<Double>> cpuMicros = new LinkedHashMap<>();
     private final Map<String, List<Latencies>> latencies = new LinkedHashMap<>();
     private long compilerNanos;
 
-    TracesReport(RunLength length, int perSecond) {
+    TracesReport(RunLength length, Traces.Rates rates) {
         this.length = length;
-        this.perSecond = perSecond;
+        this.rates = rates;
     }
 
     static String split(Wire wire) {
@@ -79,11 +79,11 @@ final class TracesReport {
                 Each figure is a median with its 95 %% interval, or with the range of fewer than six rounds. The Directors counted every span that was sent.
                 """.formatted(
                         Traces.DIRECTORS,
-                        perSecond,
+                        rates.batches(),
                         TraceBatches.SPANS,
                         length.rounds(),
                         length.warmUpSeconds(),
-                        Traces.SMALL_PER_SECOND,
+                        rates.smallRequests(),
                         latencyRounds(length),
                         length.openLoopWindowSeconds());
         var compilers =

@@ -62,7 +62,7 @@ class ScenariosIT {
 
     @Test
     void tracesDeliversEverySpanInEveryRow() throws IOException, InterruptedException, DataFormatException {
-        Traces.run(options(SHORTEST), 20);
+        Traces.run(options(SHORTEST), new Traces.Rates(20, 50));
 
         assertThat(Files.readString(out.resolve("traces.md")))
                 .contains("| HTTP, split |", "| gRPC with gzip, split |", "| through the gateway, beside exports |");
