@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs every scenario to its end, with windows too short for meaningful numbers. That takes ten minutes.
 @Tag("soak")
-@Tag("peers")
+@Tag("benchmarks")
 class ScenariosIT {
 
     private static final Path PROJECT_DIRECTORY = Path.of("..").toAbsolutePath().normalize();

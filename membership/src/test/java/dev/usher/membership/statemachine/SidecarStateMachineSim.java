@@ -51,6 +51,7 @@ class SidecarStateMachineSim {
 
     @Test
     @Tag("soak")
+    @Tag("simulations")
     void noneOfManySchedulesViolatesARule() {
         simulate(SCHEDULES);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
 /// update without a finished drain, always an end or a reason for waiting. Then breaks each gate, to show that the
 /// simulation would notice.
-@Tag("rollouts")
+@Tag("simulations")
 class RolloutPlannerSim {
     private static final int SCHEDULES = 30_000;
 

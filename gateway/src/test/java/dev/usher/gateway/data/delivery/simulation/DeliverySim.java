@@ -22,7 +22,7 @@ class DeliverySim {
 
     @Test
     @Tag("soak")
-    @Tag("devices")
+    @Tag("simulations")
     void manySchedulesKeepEveryPromise() {
         simulate(Integer.getInteger("delivery.schedules", 50_000));
     }
@@ -44,7 +44,7 @@ class DeliverySim {
 
     @ParameterizedTest
     @Tag("soak")
-    @Tag("devices")
+    @Tag("simulations")
     @CsvSource(textBlock = """
             delivery.MessageAccounting.move,           0, does not drain
             delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
@@ -79,7 +79,7 @@ class DeliverySim {
 
     @Test
     @Tag("soak")
-    @Tag("devices")
+    @Tag("simulations")
     void findsThatADirectorWhichEndedItsOutputFirstDiesUncounted() throws ReflectiveOperationException {
         assertFinds("delivery.UnreadLedger.addUntilReading", 0, "lost uncounted");
     }
