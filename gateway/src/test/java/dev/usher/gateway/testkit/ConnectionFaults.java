@@ -17,13 +17,15 @@ public final class ConnectionFaults {
 
     private ConnectionFaults() {}
 
-    /// Closes `socket` with a TCP reset.
+    /// Closes `socket` with a TCP reset, unless its own thread has closed it first.
     public static void reset(Socket socket) {
         try {
             socket.setSoLinger(true, 0);
             socket.close();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            if (!socket.isClosed()) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
