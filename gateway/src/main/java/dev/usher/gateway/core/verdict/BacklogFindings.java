@@ -90,7 +90,10 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
         Finding.Words words;
         if (orphaned) {
             words = new Finding.Words(
-                    "no listener replays " + name, effect, "Restore the listener, or delete " + spool.folder() + ".");
+                    "no listener replays " + name,
+                    effect,
+                    "To deliver them, restore the listener, on any port. To give them up, delete " + spool.folder()
+                            + ".");
         } else if (spool.fault() != null) {
             words = new Finding.Words(name + " cannot use its disk", effect, "Mend the disk: " + spool.fault());
         } else {
