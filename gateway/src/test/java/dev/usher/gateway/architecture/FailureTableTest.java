@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that each row of the failure table in `docs/reference/failure-table.md` names an existing test.
+/// Checks that each row of the failure table in `docs/develop/failure-table.md` names an existing test.
 class FailureTableTest {
 
     private static final Pattern METHOD = Pattern.compile("`(\\w+)\\.(\\w+)`");
@@ -57,7 +57,7 @@ class FailureTableTest {
     }
 
     private static List<String> rows() throws IOException {
-        var lines = Files.readAllLines(SourceFileRules.projectDirectory().resolve("docs/reference/failure-table.md"));
+        var lines = Files.readAllLines(SourceFileRules.projectDirectory().resolve("docs/develop/failure-table.md"));
         int first = lines.indexOf("## Directors, sidecars and the network");
         return lines.subList(first + 1, lines.size()).stream()
                 .takeWhile(line -> !line.startsWith("## "))

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// A failure that a test causes and repairs, with its expected effects.
 ///
-/// @param name as in the failure table of `docs/reference/failure-table.md`
+/// @param name as in the failure table of `docs/develop/failure-table.md`
 /// @param failure causes the failure
 /// @param hold how long the failure lasts once all expected effects were seen
 /// @param repair repairs it
