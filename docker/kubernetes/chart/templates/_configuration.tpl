@@ -49,5 +49,5 @@ shutdown: {drain_timeout: {{ .Values.directors.drainSeconds }}s}
 
 {{/* Takes a listener. */}}
 {{- define "usher.protocol" -}}
-{{ eq (toString .protocol | lower) "udp" | ternary "UDP" "TCP" }}
+{{ has (toString .protocol | lower) (list "udp" "flow") | ternary "UDP" "TCP" }}
 {{- end }}

@@ -10,6 +10,7 @@ import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAddress;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
+import dev.usher.gateway.core.config.listener.ListenerKind;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
@@ -55,15 +56,6 @@ final class GatewayFlags {
             Map.entry("timeouts.response", "--response-timeout"),
             Map.entry("data_dir", "--spool"));
 
-    enum Protocol {
-        HTTP,
-        GRPC,
-        TCP,
-        SYSLOG,
-        UDP,
-        FLOW
-    }
-
     enum DirectorProtocol {
         UDP,
         TCP
@@ -96,7 +88,7 @@ final class GatewayFlags {
             paramLabel = "PROTOCOL",
             description = "http (default) or grpc, which are the same; tcp; syslog by TCP; udp; or flow for NetFlow,"
                     + " IPFIX and sFlow.")
-    private Protocol protocol = Protocol.HTTP;
+    private ListenerKind protocol = ListenerKind.HTTP;
 
     @Option(
             names = "--director-protocol",
@@ -229,7 +221,7 @@ final class GatewayFlags {
             notes.add(
                     "a closed UDP port takes a Director out; to notice a dead machine too, use --health-port instead");
         }
-        if (protocol == Protocol.FLOW) {
+        if (protocol == ListenerKind.FLOW) {
             notes.add(
                     "Directors see this gateway's address for all exporters; source_address in a file keeps them apart");
         }
@@ -250,7 +242,7 @@ final class GatewayFlags {
     }
 
     private boolean isUdp() {
-        return protocol == Protocol.UDP || protocol == Protocol.FLOW;
+        return protocol == ListenerKind.UDP || protocol == ListenerKind.FLOW;
     }
 
     private boolean listensWithTls() {
@@ -268,12 +260,12 @@ final class GatewayFlags {
         if (discover != null && !directors.isEmpty()) {
             throw new IllegalArgumentException("--discover: " + discover + " with --to (expected: only one of them)");
         }
-        if (spool != null && !isUdp() && protocol != Protocol.SYSLOG) {
+        if (spool != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
         }
         var forRequests = flagForRequests();
-        if (forRequests != null && protocol != Protocol.HTTP && protocol != Protocol.GRPC) {
+        if (forRequests != null && protocol != ListenerKind.HTTP && protocol != ListenerKind.GRPC) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: http or grpc with " + forRequests + ")");
         }
@@ -284,7 +276,7 @@ final class GatewayFlags {
         if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
             throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
         }
-        if (directorProtocol != null && protocol != Protocol.UDP) {
+        if (directorProtocol != null && protocol != ListenerKind.UDP) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: udp with --director-protocol)");
         }

@@ -52,6 +52,7 @@ class ConfigSchemaTest {
                 "forward_credentials: Yes, token: Not-Required",
                 "protocol: null, limits: null, tls: null",
                 "protocol: TCP, framing: lf, resend: false",
+                "protocol: syslog, director_framing: lf",
                 "protocol: udp, batch_delay: 0"
             })
     void ordinarySpellingsRaiseNoAlarm(String keys) {
@@ -73,6 +74,7 @@ class ConfigSchemaTest {
                 "forward_credentials: maybe",
                 "protocol: sctp",
                 "framing: lf",
+                "protocol: flow, spread: true",
                 "protocol: udp, spread: true",
                 "tls: {}",
                 "trusted_proxies: 10.0.0.1"

@@ -40,7 +40,7 @@ public final class FileSchema {
         var selector = section.keys().getFirst();
         var variants = new ArrayList<Object>();
         section.keysByVariant().forEach((word, keys) -> {
-            var selected = object("pattern", anySpelling(List.of(word)));
+            var selected = object("pattern", anySpelling(section.wordsFor(word)));
             var condition = object("properties", object(selector.name(), selected));
             if (!word.equals(SettingsWriter.defaultOf(selector))) {
                 selected.put("type", "string");

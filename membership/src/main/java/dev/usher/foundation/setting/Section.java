@@ -39,6 +39,7 @@ public final class Section<R> {
     private final List<Consumer<Values>> keyChecks = new ArrayList<>();
     private final List<BiConsumer<R, Values>> checks = new ArrayList<>();
     private final Map<Enum<?>, Section<? extends R>> variants = new LinkedHashMap<>();
+    private final Map<Enum<?>, Enum<?>> variantsByAlias = new LinkedHashMap<>();
     private @Nullable Function<Values, @Nullable R> builder;
 
     private Section(RecordAccess<R> type, List<Key<?>> keys) {
@@ -63,9 +64,11 @@ public final class Section<R> {
         return of(type, selector).getter(selector.name(), getter::apply);
     }
 
-    public Section<R> variant(Enum<?> selected, Section<? extends R> section) {
+    /// @param aliases further values that select the same keys, and are written as `selected`
+    public Section<R> variant(Enum<?> selected, Section<? extends R> section, Enum<?>... aliases) {
         var copy = copy(keys);
         copy.variants.put(selected, section);
+        Stream.of(aliases).forEach(alias -> copy.variantsByAlias.put(alias, selected));
         return copy;
     }
 
@@ -168,6 +171,15 @@ public final class Section<R> {
         return variants.isEmpty() ? Map.of("", own) : byVariant;
     }
 
+    /// A word of [#keysByVariant] and its aliases.
+    List<String> wordsFor(String variant) {
+        var aliases = variantsByAlias.entrySet().stream()
+                .filter(alias ->
+                        ConfigMistakeWording.lowerCaseName(alias.getValue()).equals(variant))
+                .map(alias -> ConfigMistakeWording.lowerCaseName(alias.getKey()));
+        return Stream.concat(Stream.of(variant), aliases).toList();
+    }
+
     R readAll(Values values, @Nullable Object base) {
         var value = readKeys(values, base);
         values.source().rejectUnknownKeys();
@@ -205,7 +217,8 @@ public final class Section<R> {
 
     private @Nullable R build(Values values, @Nullable Object base) {
         if (!variants.isEmpty()) {
-            var selected = values.get(keys.getFirst());
+            var given = (Enum<?>) values.get(keys.getFirst());
+            var selected = variantsByAlias.getOrDefault(given, given);
             boolean sameVariant = base != null && selected.equals(valueOf(keys.getFirst(), base));
             return Objects.requireNonNull(variants.get(selected)).readKeys(values, sameVariant ? base : null);
         }
@@ -266,6 +279,7 @@ public final class Section<R> {
         copy.keyChecks.addAll(keyChecks);
         copy.checks.addAll(checks);
         copy.variants.putAll(variants);
+        copy.variantsByAlias.putAll(variantsByAlias);
         copy.builder = builder;
         return copy;
     }

@@ -185,7 +185,7 @@ class GatewayConfigurationTest {
                     version: 1                | version: 2                     | 1:10: version: 2 (expected: 1)
                     version: 1                | verion: 1                      | 1:1: verion: unknown key (did you mean version?)
                     token: as_cluster         | token: client_certificate      | 5:12: listeners[0].token: client_certificate (expected: together with tls.client_ca_file)
-                    token: as_cluster         | protocol: sctp                 | 5:15: listeners[0].protocol: sctp (expected: http, tcp, udp)
+                    token: as_cluster         | protocol: sctp                 | 5:15: listeners[0].protocol: sctp (expected: http, tcp, udp, grpc, syslog, flow)
                     token: as_cluster         | proxy_protocol: {send: v2}     | 5:22: listeners[0].proxy_protocol.send: is not supported yet (expected: absent)
                     token: as_cluster         | tls: {}                        | 5:10: listeners[0].tls.certificates: missing (expected: at least one of {cert_file, key_file})
                     token: as_cluster         | tls: {certificates: [{cert_file: gone.crt, key_file: certs/gateway.key}]} | 5:38: listeners[0].tls.certificates[0].cert_file: gone.crt (expected: a readable file)

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The protocol of a listener, with the settings that only this protocol has.
 public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListenerSettings, UdpListenerSettings {
-    /// The values of a listener's `protocol`.
+    /// A listener's `protocol` as the API shows it, which is never a short form.
     enum Name {
         HTTP,
         TCP,

@@ -67,16 +67,7 @@ public record ListenerSettings(
             .derive("routes", RoutingRule::allOf)
             .getter("target", _ -> null);
 
-    public static final Section<ListenerSettings> KEYS = Section.selectedBy(
-                    ListenerSettings.class,
-                    choice("protocol", ListenerProtocol.Name.HTTP)
-                            .doc("What the listener accepts. `http` covers HTTP/1.1, HTTP/2, gRPC and WebSocket;"
-                                    + " `tcp` covers syslog and any other stream; `udp` covers syslog, flows and"
-                                    + " SNMP."),
-                    listener -> listener.protocol.name())
-            .variant(ListenerProtocol.Name.HTTP, httpKeys())
-            .variant(ListenerProtocol.Name.TCP, tcpKeys())
-            .variant(ListenerProtocol.Name.UDP, udpKeys());
+    public static final Section<ListenerSettings> KEYS = allKeys();
 
     public ListenerSettings {
         trustedProxies = List.copyOf(trustedProxies);
@@ -102,6 +93,17 @@ public record ListenerSettings(
                 .map(ListenerReload::neededFor)
                 .max(Comparator.naturalOrder())
                 .orElse(AT_ONCE);
+    }
+
+    private static Section<ListenerSettings> allKeys() {
+        return Section.selectedBy(
+                        ListenerSettings.class,
+                        ListenerKind.KEY,
+                        listener ->
+                                ListenerKind.valueOf(listener.protocol.name().name()))
+                .variant(ListenerKind.HTTP, httpKeys(), ListenerKind.GRPC)
+                .variant(ListenerKind.TCP, tcpKeys(), ListenerKind.SYSLOG)
+                .variant(ListenerKind.UDP, udpKeys(), ListenerKind.FLOW);
     }
 
     private static Section<ListenerSettings> httpKeys() {

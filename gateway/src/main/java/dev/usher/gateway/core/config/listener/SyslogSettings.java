@@ -18,6 +18,14 @@ public record SyslogSettings(
         Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend, Messages messages) {
 
     static final Key<Framing> FRAMING = choice("framing", Framing.NONE)
+            .orElse(
+                    "`auto` with `protocol: syslog`, else `none`",
+                    values -> ListenerKind.SYSLOG.isChosenIn(values) ? Framing.AUTO : null)
+            .check((framing, values) -> {
+                if (framing == Framing.NONE && ListenerKind.SYSLOG.isChosenIn(values)) {
+                    values.mistake("framing", "none (expected: lf, octet_counted or auto with protocol: syslog)");
+                }
+            })
             .doc("Where syslog messages end. `auto` decides by the first messages, lets a NUL end a line"
                     + " too, and finds messages without line ends. With `none`, bytes are relayed both ways,"
                     + " a connection ends with its Director, and `director_framing`, `spread`, `resend` and"

@@ -40,6 +40,9 @@ public record UdpListenerSettings(
     private static final int MESSAGE_BYTES_MAX = 64 * 1024;
 
     private static final Key<FlowProtocol> FLOW = choice("flow", FlowProtocol.NONE)
+            .orElse(
+                    "`auto` with `protocol: flow`, else `none`",
+                    values -> ListenerKind.FLOW.isChosenIn(values) ? FlowProtocol.AUTO : null)
             .doc("netflow_v9, ipfix, sflow, or auto for all of them and NetFlow v5: each observation domain"
                     + " of an exporter is a session, and one Director gets them all, templates first. Needs"
                     + " session: source.");
@@ -213,6 +216,9 @@ public record UdpListenerSettings(
                     "routes",
                     "a match (expected: only source or device_cluster, as a datagram has no host, path, header or"
                             + " method)");
+        }
+        if (flow == FlowProtocol.NONE && ListenerKind.FLOW.isChosenIn(values)) {
+            values.mistake("flow", "none (expected: netflow_v9, ipfix, sflow or auto with protocol: flow)");
         }
         if (flow != FlowProtocol.NONE && session != SessionMode.SOURCE) {
             values.mistake(
