@@ -26,9 +26,10 @@ protocols:
     An event can name any index that Splunk allows for the HEC token.
   elasticsearch_bulk: |
     **A bulk request can also overwrite, update and delete documents, and an update can return a document.** Its body can name any index, and its query any ingest pipeline.
-    So give the service a credential that has only `create_doc` and `auto_configure` on the senders' indices, and `monitor` on the cluster. `/_cluster/health?level=indices` shows the names of indices.
+    So give the service a credential that has only `create_doc` and `auto_configure` on the senders' indices, and `monitor` on the cluster. `/_cluster/health?level=indices` shows the names of indices, and `/_nodes/ingest` the addresses of nodes.
+    Filebeat's modules also need `read_pipeline`, with which a sender can read any pipeline whose id it knows.
 
-    `INDEX` begins with a lower-case letter or a digit, and may also contain `-`, `_` and `.`. It comes after the route's whole `path_prefix`.
+    `INDEX` and `ID` begin with a lower-case letter or a digit, and may also contain `-`, `_` and `.`. `INDEX` comes after the route's whole `path_prefix`.
 
     Requests that install templates, lifecycle policies or pipelines do not match, nor does sniffing. Install those directly, and turn them off in the sender:
     in Beats with `setup.template.enabled: false` and `setup.ilm.enabled: false`, in Logstash with `manage_template => false` and `ilm_enabled => false`, and in Telegraf with `manage_template = false`.
@@ -64,7 +65,12 @@ paths:
   /: the version and health checks of Beats, Logstash, Telegraf and Vector
   /_license: the licence check of Beats and Logstash
   /_cluster/health: Vector's health check
+  /_xpack: the licence check of older Beats
+  /_cat/health: rsyslog's health check
+  /_nodes/ingest: Filebeat's check of the processors that a module needs
+  /_ingest/pipeline/ID: Filebeat's check that a module's pipeline is installed
   /write: InfluxDB 1
   /api/v2/write: InfluxDB 2
   /api/v3/write_lp: InfluxDB 3
-  /ping: Vector's health check
+  /ping: the health checks of Vector and of client libraries
+  /health: Proxmox's check before it writes

@@ -22,7 +22,7 @@ record IngestPage(PageNotes notes) {
     }
 
     private List<String> row(IngestProtocol.Endpoint endpoint) {
-        var path = (endpoint.followsIndex() ? "/INDEX" : "") + endpoint.path();
+        var path = (endpoint.followsIndex() ? "/INDEX" : "") + endpoint.path() + (endpoint.precedesId() ? "/ID" : "");
         return List.of(code(path), codes(endpoint.methods()), notes.required("paths", path));
     }
 }

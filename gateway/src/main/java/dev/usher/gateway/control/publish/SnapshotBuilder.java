@@ -122,7 +122,7 @@ public final class SnapshotBuilder {
                     new Cluster.Service(
                             settings.protocol(),
                             tls == null ? null : directorTls(tls),
-                            ServiceHeaders.of(settings.headers()),
+                            ServiceHeaders.of(settings.headers(), settings.pathPrefix()),
                             settings.pathPrefix(),
                             settings.host()));
         });

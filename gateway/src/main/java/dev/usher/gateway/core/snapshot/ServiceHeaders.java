@@ -3,6 +3,7 @@ package dev.usher.gateway.core.snapshot;
 import dev.usher.foundation.configreader.SecretText;
 import dev.usher.gateway.core.config.cluster.HeaderSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.PathPrefix;
 import dev.usher.gateway.core.config.shared.HeaderNames;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The header settings of a service, prepared for requests.
 ///
-/// @param replaced the folded names of the headers that Directors do not get from the client
+/// @param named the folded names in `set` and `remove`
+/// @param replaced the folded names of the headers that Directors do not get from the client: `named`, and the
+///     [TenantHeaders] if the service sets a tenant
 /// @param fixed the texts and secrets, by the names of their headers
 /// @param secret which of `fixed` are secrets
 /// @param complete false if a secret could not be decrypted
 public record ServiceHeaders(
+        List<String> named,
         List<String> replaced,
         Map<String, SecretText> fixed,
         Set<String> secret,
@@ -32,7 +36,12 @@ public record ServiceHeaders(
 
     public record FromAttribute(String header, String attribute) {}
 
+    /// For a service without a path prefix.
     public static ServiceHeaders of(HeaderSettings settings) {
+        return of(settings, null);
+    }
+
+    public static ServiceHeaders of(HeaderSettings settings, @Nullable PathPrefix prefix) {
         var fixed = new TreeMap<String, SecretText>();
         var secret = new HashSet<String>();
         var fromAttributes = new ArrayList<FromAttribute>();
@@ -51,6 +60,7 @@ public record ServiceHeaders(
                 fixed.size() + fromAttributes.size() == settings.set().size();
         return new ServiceHeaders(
                 settings.foldedNames(),
+                union(settings.foldedNames(), TenantHeaders.removedBy(settings, prefix)),
                 Collections.unmodifiableMap(fixed),
                 Set.copyOf(secret),
                 List.copyOf(fromAttributes),
@@ -61,17 +71,22 @@ public record ServiceHeaders(
     /// These headers as the fallback of `first`. A client cannot set what `first` replaces, and those from attributes
     /// carry over unless these name them. The texts and secrets of `first` do not.
     public ServiceHeaders asFallbackOf(ServiceHeaders first) {
-        if (replaced.containsAll(first.replaced)) {
+        if (named.containsAll(first.named) && replaced.containsAll(first.replaced)) {
             return this;
         }
-        var inherited = first.fromAttributes.stream().filter(each -> !replaced.contains(HeaderNames.fold(each.header)));
+        var inherited = first.fromAttributes.stream().filter(each -> !named.contains(HeaderNames.fold(each.header)));
         return new ServiceHeaders(
-                Stream.concat(replaced.stream(), first.replaced.stream()).toList(),
+                union(named, first.named),
+                union(replaced, first.replaced),
                 fixed,
                 secret,
                 Stream.concat(fromAttributes.stream(), inherited).toList(),
                 healthChecks,
                 complete);
+    }
+
+    private static List<String> union(List<String> some, List<String> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
     /// An attribute that a header needs and `token` lacks; null if there is none. Allocates nothing.

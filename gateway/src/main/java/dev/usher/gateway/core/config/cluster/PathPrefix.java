@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.net.ParentSegments;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param before begins with a slash; it ends with one only if an attribute follows
 /// @param attribute the name of the token's attribute that is one segment; null for none
 /// @param after what follows the attribute; empty, or it begins with a slash
-public record PathPrefix(String before, @Nullable String attribute, String after) {
+/// @param looksWhole whether it ends in an endpoint of an [IngestProtocol], which senders usually add themselves
+public record PathPrefix(String before, @Nullable String attribute, String after, boolean looksWhole) {
     public static final String EXPECTED =
             "a path such as /otlp, of which one segment may be a token's attribute, as in /insert/{tenant}";
 
@@ -41,7 +43,8 @@ public record PathPrefix(String before, @Nullable String attribute, String after
                 throw new IllegalArgumentException("not a segment");
             }
         }
-        return before.isEmpty() ? null : new PathPrefix(before.toString(), attribute, after.toString());
+        boolean whole = IngestProtocol.endsInEndpoint((attribute == null ? before : after).toString());
+        return before.isEmpty() ? null : new PathPrefix(before.toString(), attribute, after.toString(), whole);
     }
 
     /// What stands between [#before] and [#after] for a token with these attributes. Allocates nothing.
@@ -68,14 +71,9 @@ public record PathPrefix(String before, @Nullable String attribute, String after
         return !onlyDots;
     }
 
-    /// Whether it ends as the paths that senders add themselves. Their exporters drop data on the 404 that would
-    /// follow.
-    boolean looksWhole() {
-        return toString().matches(".*/v1/(logs|metrics|traces|write|push)");
-    }
-
+    /// Exporters drop data on the 404 that a doubled path gets.
     String wholePathWarning() {
-        return this + " looks like a whole path, but the sender's path is added to it";
+        return this + " looks like a whole path, but the sender's path is added to it unless that is /";
     }
 
     /// As in the configuration file.

@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config.listener;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// The protocols that `match.ingest` can name, each with the requests that its senders need. No request belongs to two
 /// protocols. `docs/reference/ingest.md` is generated from this table, and says who sends each request.
@@ -38,8 +39,17 @@ public enum IngestProtocol {
             afterIndex("/_bulk", "POST", "PUT"),
             at("/", "GET", "HEAD"),
             at("/_license", "GET"),
-            at("/_cluster/health", "GET")),
-    INFLUX_WRITE(at("/write", "POST"), at("/api/v2/write", "POST"), at("/api/v3/write_lp", "POST"), at("/ping", "GET"));
+            at("/_xpack", "GET"),
+            at("/_cluster/health", "GET"),
+            at("/_cat/health", "GET"),
+            at("/_nodes/ingest", "GET"),
+            beforeId("/_ingest/pipeline", "GET")),
+    INFLUX_WRITE(
+            at("/write", "POST"),
+            at("/api/v2/write", "POST"),
+            at("/api/v3/write_lp", "POST"),
+            at("/ping", "GET", "HEAD"),
+            at("/health", "GET"));
 
     public static final String HTTP_TRACES_PATH = "/v1/traces";
     public static final String GRPC_TRACES_PATH = "/opentelemetry.proto.collector.trace.v1.TraceService/Export";
@@ -47,12 +57,20 @@ public enum IngestProtocol {
     /// A path and the methods that are allowed for it.
     ///
     /// @param followsIndex whether a segment with the name of an index comes before `path`
-    public record Endpoint(boolean followsIndex, String path, List<String> methods) {}
+    /// @param precedesId whether a segment with an id comes after `path`
+    public record Endpoint(boolean followsIndex, String path, boolean precedesId, List<String> methods) {}
 
     private final List<Endpoint> endpoints;
 
     IngestProtocol(Endpoint... endpoints) {
         this.endpoints = List.of(endpoints);
+    }
+
+    /// Whether `path` ends in that of any protocol's endpoint.
+    public static boolean endsInEndpoint(String path) {
+        return Stream.of(values())
+                .flatMap(protocol -> protocol.endpoints.stream())
+                .anyMatch(endpoint -> !endpoint.precedesId && path.endsWith(endpoint.path));
     }
 
     public List<Endpoint> endpoints() {
@@ -69,10 +87,14 @@ public enum IngestProtocol {
     }
 
     private static Endpoint at(String path, String... methods) {
-        return new Endpoint(false, path, List.of(methods));
+        return new Endpoint(false, path, false, List.of(methods));
     }
 
     private static Endpoint afterIndex(String path, String... methods) {
-        return new Endpoint(true, path, List.of(methods));
+        return new Endpoint(true, path, false, List.of(methods));
+    }
+
+    private static Endpoint beforeId(String path, String... methods) {
+        return new Endpoint(false, path, true, List.of(methods));
     }
 }

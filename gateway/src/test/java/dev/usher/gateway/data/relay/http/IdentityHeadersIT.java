@@ -46,7 +46,8 @@ class IdentityHeadersIT {
     private static final String FORGED = "X-Scope-OrgID: forged\r\nx-sCOPE-orgid: forged\r\nX_Scope_OrgID: forged\r\n"
             + "X-Usher-Token-Name: forged\r\nX-Debug: forged\r\nX.Scope.OrgID: forged\r\nX~Debug: forged\r\n"
             + "X.Usher.Token.Name: forged\r\nGrpc-Metadata-X-Scope-OrgID: forged\r\n"
-            + "Grpc-Metadata-X-Usher-Token-Name: forged\r\n";
+            + "Grpc-Metadata-X-Usher-Token-Name: forged\r\nAccountID: forged\r\nprojectid: forged\r\n"
+            + "Thanos_Tenant: forged\r\nGrpc-Metadata-AccountID: forged\r\n";
     private static final String[] FORGED_HTTP2 = FORGED.toLowerCase(Locale.ROOT).split("\r\n");
 
     @Test

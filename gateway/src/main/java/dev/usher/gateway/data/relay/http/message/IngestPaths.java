@@ -19,14 +19,16 @@ final class IngestPaths {
         int afterPrefix = prefix == null ? start : skipText(bytes, start, end, prefix);
         if (endpoint.followsIndex()) {
             // An index never overlaps the prefix: what is left of it without the prefix could name another API.
-            return isPath(bytes, skipIndex(bytes, afterPrefix, end), end, endpoint.path());
+            return isPath(bytes, skipName(bytes, afterPrefix, end), end, endpoint);
         }
-        return isPath(bytes, afterPrefix, end, endpoint.path())
-                || (prefix != null && isPath(bytes, start, end, endpoint.path()));
+        return isPath(bytes, afterPrefix, end, endpoint) || (prefix != null && isPath(bytes, start, end, endpoint));
     }
 
-    private static boolean isPath(byte[] bytes, int start, int end, String path) {
-        int position = skipText(bytes, start, end, path);
+    private static boolean isPath(byte[] bytes, int start, int end, IngestProtocol.Endpoint endpoint) {
+        int position = skipText(bytes, start, end, endpoint.path());
+        if (endpoint.precedesId()) {
+            position = skipName(bytes, position, end);
+        }
         return position == end || skipSlash(bytes, position, end) == end;
     }
 
@@ -52,24 +54,24 @@ final class IngestPaths {
         return start + 1 < end && bytes[start + 1] == '/' ? start + 2 : start + 1;
     }
 
-    /// Skips a slash and the name of an index. In Elasticsearch a first `_` names an API, as in `PUT /_scripts/_bulk`,
-    /// and a first `.` an internal index.
-    private static int skipIndex(byte[] bytes, int start, int end) {
+    /// Skips a slash and the name of an index or a pipeline. In Elasticsearch a first `_` names an API, as in
+    /// `PUT /_scripts/_bulk`, and a first `.` an internal index.
+    private static int skipName(byte[] bytes, int start, int end) {
         int position = skipSlash(bytes, start, end);
-        if (position == NO_MATCH || position == end || !beginsIndex(bytes[position])) {
+        if (position == NO_MATCH || position == end || !beginsName(bytes[position])) {
             return NO_MATCH;
         }
-        while (position < end && continuesIndex(bytes[position])) {
+        while (position < end && continuesName(bytes[position])) {
             position++;
         }
         return position;
     }
 
-    private static boolean beginsIndex(byte b) {
+    private static boolean beginsName(byte b) {
         return (b >= 'a' && b <= 'z') || (b >= '0' && b <= '9');
     }
 
-    private static boolean continuesIndex(byte b) {
-        return beginsIndex(b) || b == '-' || b == '_' || b == '.';
+    private static boolean continuesName(byte b) {
+        return beginsName(b) || b == '-' || b == '_' || b == '.';
     }
 }

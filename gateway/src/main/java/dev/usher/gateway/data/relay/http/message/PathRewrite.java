@@ -45,6 +45,10 @@ public record PathRewrite(int strippedBytes, @Nullable PathPrefix prefix, String
             ByteBufUtil.writeAscii(out, prefix.before());
             ByteBufUtil.writeAscii(out, segment);
             ByteBufUtil.writeAscii(out, prefix.after());
+            // Prometheus and others do not take their endpoint with a closing slash.
+            if (prefix.looksWhole() && start == pathEnd - 1 && bytes[start] == '/') {
+                start = pathEnd;
+            }
         } else if (start == pathEnd) {
             out.writeByte('/');
         }
@@ -59,6 +63,6 @@ public record PathRewrite(int strippedBytes, @Nullable PathPrefix prefix, String
         if (prefix == null) {
             return rest.isEmpty() ? "/" : rest;
         }
-        return prefix.before() + segment + prefix.after() + rest;
+        return prefix.before() + segment + prefix.after() + (prefix.looksWhole() && rest.equals("/") ? "" : rest);
     }
 }

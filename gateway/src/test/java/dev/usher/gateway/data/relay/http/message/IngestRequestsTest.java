@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IngestRequestsTest {
     private static final List<IngestProtocol> ALL = List.of(IngestProtocol.values());
+    private static final String NAME = "//?[a-z0-9][a-z0-9._-]*";
     private static final List<String> METHODS = List.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "post");
     private static final List<String> INSERTS = List.of(
             "/", "/", "//", ".", "/.", "/..", "/../", ";", ";a=b", "%2f", "%2e", "%5c", "%00", "%", "_", "/_doc", "/x",
@@ -46,6 +47,12 @@ class IngestRequestsTest {
             HEAD /                                           | elasticsearch_bulk
             GET //                                           | elasticsearch_bulk
             GET /_license?human=false                        | elasticsearch_bulk
+            GET /_ingest/pipeline/filebeat-9.1.0-system-auth | elasticsearch_bulk
+            GET /_nodes/ingest                               | elasticsearch_bulk
+            GET /_xpack                                      | elasticsearch_bulk
+            GET /_cat/health                                 | elasticsearch_bulk
+            GET /health                                      | influx_write
+            HEAD /ping                                       | influx_write
             POST /write?db=a&precision=n                     | influx_write
             POST /api/v2/write?org=a&bucket=b%               | influx_write
             POST /api/v3/write_lp?db=a                       | influx_write
@@ -71,6 +78,13 @@ class IngestRequestsTest {
                 "GET /logs",
                 "POST /",
                 "PUT /_license",
+                "PUT /_ingest/pipeline/a",
+                "GET /_ingest/pipeline/",
+                "GET /_ingest/pipeline/a*",
+                "GET /_ingest/pipeline/a,b",
+                "GET /_ingest/pipeline/_simulate",
+                "GET /_ingest/pipeline/a/_simulate",
+                "GET /_nodes",
                 "DELETE /_bulk",
                 "GET /v1/logs",
                 "OPTIONS *"
@@ -144,6 +158,8 @@ class IngestRequestsTest {
             /loki    | POST /loki/loki/api/v1/push | true
             /es      | GET /es                     | true
             /es      | POST /es/logs/_bulk         | true
+            /es      | GET /es/_ingest/pipeline/a  | true
+            /_ingest | GET /_ingest/pipeline/a     | true
             /otlp    | POST /otlpx/v1/logs         | false
             /otlp    | POST /otlp/x/v1/logs        | false
             /otlp    | POST /%6ftlp/v1/logs        | false
@@ -217,12 +233,12 @@ class IngestRequestsTest {
     private static Pattern requestLines(IngestProtocol protocol) {
         return Pattern.compile(protocol.endpoints().stream()
                 .map(endpoint -> "(" + String.join("|", endpoint.methods()) + ") "
-                        + (endpoint.followsIndex() ? "//?[a-z0-9][a-z0-9._-]*" : "")
+                        + (endpoint.followsIndex() ? NAME : "")
                         + endpoint.path()
                                 .replaceAll("/$", "")
                                 .replace(".", "\\.")
                                 .replace("/", "//?")
-                        + "/{0,2}")
+                        + (endpoint.precedesId() ? NAME : "") + "/{0,2}")
                 .collect(Collectors.joining("|")));
     }
 
@@ -242,7 +258,7 @@ class IngestRequestsTest {
     }
 
     private static String sample(IngestProtocol.Endpoint endpoint) {
-        return (endpoint.followsIndex() ? "/logs-1" : "") + endpoint.path();
+        return (endpoint.followsIndex() ? "/logs-1" : "") + endpoint.path() + (endpoint.precedesId() ? "/p-1" : "");
     }
 
     private static <T> T pick(List<T> items, Random random) {

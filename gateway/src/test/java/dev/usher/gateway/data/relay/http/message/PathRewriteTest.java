@@ -96,6 +96,37 @@ class PathRewriteTest {
         assertThat(PREFIX.segment(Map.of("tenant", value))).isEqualTo(segment);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /api/v1/write                 | /      | /api/v1/write
+            /api/v1/write/                | /in/   | /api/v1/write
+            /api/v1/write                 | /in    | /api/v1/write
+            /insert/{tenant}/api/v1/write | /      | /insert/42/api/v1/write
+            /otlp/v1/logs                 | /      | /otlp/v1/logs
+            /loki/api/v1/push             | /      | /loki/api/v1/push
+            /api/v1/receive               | /      | /api/v1/receive
+            /api/v2/write                 | /      | /api/v2/write
+            /logs/_bulk                   | /      | /logs/_bulk
+            /services/collector           | /      | /services/collector
+            /services/collector           | /event | /services/collector/event
+            /otlp                         | /      | /otlp/
+            /rewrite                      | /      | /rewrite/
+            /write/{tenant}               | /      | /write/42/
+            """)
+    void aLoneSlashIsNotAddedToAnIngestEndpoint(String written, String path, String expected) {
+        var prefix = Objects.requireNonNull(PathPrefix.parse(written));
+        var head = head(path);
+        var rewrite = new PathRewrite(
+                Math.max(0, head.lengthOfSegments("/in")), prefix, prefix.attribute() == null ? "" : "42");
+        var out = Unpooled.buffer();
+
+        head.rewrite = rewrite;
+        head.writeTarget(out);
+
+        assertThat(out.toString(StandardCharsets.ISO_8859_1)).isEqualTo(expected + "?q=/../..");
+        assertThat(rewrite.apply(path)).isEqualTo(expected);
+    }
+
     private static String randomPath(Random random) {
         var path = new StringBuilder(random.nextBoolean() ? "/loki/" : "/");
         for (int i = random.nextInt(9); i > 0; i--) {

@@ -1,0 +1,55 @@
+package dev.usher.gateway.core.snapshot;
+
+import dev.usher.gateway.core.config.cluster.HeaderSettings;
+import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.shared.HeaderNames;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The headers from which telemetry stores take a tenant. A store that knows several ways to name one may prefer the
+/// client's to the gateway's, so a service that sets the tenant removes all of these. *Stateless.*
+final class TenantHeaders {
+
+    /// @param name folded
+    /// @param whole false if it names only a part of the tenant
+    private record TenantHeader(String name, boolean whole) {}
+
+    private static final List<TenantHeader> TABLE = List.of(
+            // Loki, Mimir, Tempo and Cortex (dskit, user/http.go), and the Loki endpoint of VictoriaLogs.
+            new TenantHeader("x-scope-orgid", true),
+            // VictoriaLogs, which prefers them to X-Scope-OrgID (app/vlinsert/loki/loki.go), VictoriaTraces, and
+            // VictoriaMetrics if the path has no tenant (lib/httpserver/path.go).
+            new TenantHeader("accountid", false),
+            new TenantHeader("projectid", false),
+            // Thanos, also if another header is configured and missing (pkg/tenancy/tenancy.go).
+            new TenantHeader("thanos-tenant", true));
+
+    /// The attribute that is a tenant wherever a service puts it.
+    private static final String ATTRIBUTE = "tenant";
+
+    /// What comes before the tenant in the paths of VictoriaMetrics.
+    private static final List<String> PATHS = List.of("/insert/", "/select/", "/delete/");
+
+    private TenantHeaders() {}
+
+    /// The folded names that a service with these settings removes; empty if it sets no tenant.
+    static List<String> removedBy(HeaderSettings headers, @Nullable PathPrefix prefix) {
+        boolean setsTenant = (prefix != null && hasTenant(prefix))
+                || headers.set().entrySet().stream()
+                        .anyMatch(set -> isTenant(HeaderNames.fold(set.getKey()), set.getValue()));
+        return setsTenant ? TABLE.stream().map(TenantHeader::name).toList() : List.of();
+    }
+
+    private static boolean hasTenant(PathPrefix prefix) {
+        return ATTRIBUTE.equals(prefix.attribute()) || PATHS.stream().anyMatch(prefix.before()::endsWith);
+    }
+
+    /// A fixed part of a tenant leaves the other part to the client.
+    private static boolean isTenant(String header, HeaderSource source) {
+        var known = TABLE.stream().filter(each -> each.name.equals(header));
+        return source instanceof HeaderSource.Attribute(var attribute)
+                ? attribute.equals(ATTRIBUTE) || known.findAny().isPresent()
+                : known.anyMatch(TenantHeader::whole);
+    }
+}
