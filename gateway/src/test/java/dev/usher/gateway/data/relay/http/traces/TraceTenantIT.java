@@ -13,17 +13,15 @@ class TraceTenantIT {
 
     @Test
     void eachPartHasOnlyTheTokensTenant() {
-        var clusters = """
-                [{name: a, directors: %s, balancing: {policy: consistent_hash, hash_on: trace_id},
-                  services: {default: {headers: {set: {X-Scope-OrgID: {token_attribute: tenant}}}}},
-                  access: {tokens: {enabled: true, list: [
-                    {name: a, digest: '%s', expires: unlimited, attributes: {tenant: '42'}}]}}}]""";
         var export = TraceBatches.realistic(new Random(1), 200);
         try (var samplers = new Samplers(2);
                 var gateway = TestGatewayOptions.with()
                         .listener("target: {cluster: a}")
-                        .clusters(clusters.formatted(
-                                Samplers.addresses(samplers.all), TestGatewayOptions.digest("key-a")))
+                        .clusters("""
+                [{name: a, directors: %s, balancing: {policy: consistent_hash, hash_on: trace_id},
+                  services: {default: {headers: {set: {X-Scope-OrgID: {token_attribute: tenant}}}}},
+                  access: {tokens: {enabled: true, list: [
+                    {name: a, digest: '%s', expires: unlimited, attributes: {tenant: '42'}}]}}}]""".formatted(Samplers.addresses(samplers.all), TestGatewayOptions.digest("key-a")))
                         .start()) {
             for (var format : ExportFormat.values()) {
                 samplers.forget();
