@@ -91,6 +91,7 @@ public final class QuickstartCommand extends BaseCommand {
         }
         double seconds = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start) / 1000.0;
         var token = provisioner.agentToken();
+        directory.write(directory.examplesFile(), provisioner.renderer().examples(token));
         directory.write(
                 directory.environmentFile(), provisioner.renderer().environmentFile(token, supervisor.processes()));
         System.out.println(provisioner.renderer().welcomeMessage(token, seconds));

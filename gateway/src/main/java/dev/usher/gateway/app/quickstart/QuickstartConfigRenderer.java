@@ -128,55 +128,76 @@ record QuickstartConfigRenderer(
                 .put("access", JsonObject.of("restriction", restriction, "tokens", JsonObject.of("enabled", true)));
     }
 
-    /// Addresses, tokens and example commands, once the quickstart is ready. The commands work as printed.
+    /// The first screen, once the quickstart is ready. The commands work as printed.
     String welcomeMessage(String token, double seconds) {
         return String.format(
                 Locale.ROOT,
                 """
 
-                Usher is ready after %1$.1f s. Its gateway passes requests from agents on to three sample Directors,
-                the servers that receive the data.
+                Usher is ready after %1$.1f s, in front of three sample collectors (Directors).
 
-                  Console             http://127.0.0.1:%5$d/login?email=%12$s
-                  Console password    %13$s
-                  Address for agents  https://127.0.0.1:%2$d  (without TLS: http://127.0.0.1:%3$d)
-                  Access token        %4$s
-                  Address for syslog  127.0.0.1:%14$d  (TCP and UDP; no token, only the allow-list applies)
-                  Management API      http://127.0.0.1:%5$d  (API token: %6$s)
-                  Metrics             http://127.0.0.1:%7$d/metrics
-                  Logs and files      %8$s
+                  Console           http://127.0.0.1:%2$d/login?email=%3$s
+                  Console password  %4$s
+                  Send requests to  https://127.0.0.1:%5$d (without TLS: http://127.0.0.1:%6$d)
 
-                Send an event. The answer names the Director that received it:
+                In a second terminal, send a request and a syslog message, and see the status:
 
-                  curl --cacert %9$s -H 'Authorization: Bearer %4$s' -d '{"event":1}' https://127.0.0.1:%2$d/events
+                  curl --cacert %7$s -H 'Authorization: Bearer %8$s' -d '{"event":1}' https://127.0.0.1:%5$d/events
+                  %9$s
+                  source %10$s && %11$s status
 
-                By HTTP/2:
+                More examples (gRPC, WebSocket, a failing Director, rolling updates) are in
+                %12$s
 
-                  curl -i --http2 --cacert %9$s -H 'Authorization: Bearer %4$s' https://127.0.0.1:%2$d
+                To stop everything, press Ctrl-C here.""",
+                seconds,
+                ports.admin(),
+                QuickstartUser.EMAIL,
+                user.password(),
+                ports.https(),
+                ports.http(),
+                ShellQuoting.quote(directory.authorityCertificateFile().toString()),
+                token,
+                syslogCommand("tcp"),
+                ShellQuoting.quote(directory.environmentFile().toString()),
+                launcher(),
+                directory.examplesFile());
+    }
+
+    /// Renders `examples.txt`, whose commands work as written.
+    String examples(String token) {
+        return String.format(
+                Locale.ROOT,
+                """
+                Management API  http://127.0.0.1:%1$d  (API token: %2$s)
+                Metrics         http://127.0.0.1:%3$d/metrics
+
+                Send a request by HTTP/2:
+
+                  curl -i --http2 --cacert %4$s -H 'Authorization: Bearer %5$s' https://127.0.0.1:%6$d
 
                 By gRPC, a log record of OpenTelemetry. "grpc-status: 0" means success:
 
-                  printf '\\0\\0\\0\\0\\6\\n\\4\\22\\2\\22\\0' | curl -sSo /dev/null -D - --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Content-Type: application/grpc' --data-binary @- https://127.0.0.1:%2$d/opentelemetry.proto.collector.logs.v1.LogsService/Export
+                  printf '\\0\\0\\0\\0\\6\\n\\4\\22\\2\\22\\0' | curl -sSo /dev/null -D - --cacert %4$s -H 'Authorization: Bearer %5$s' -H 'Content-Type: application/grpc' --data-binary @- https://127.0.0.1:%6$d/opentelemetry.proto.collector.logs.v1.LogsService/Export
 
                 By WebSocket. The last line is a message from the Director:
 
-                  curl -isS --http1.1 --cacert %9$s -H 'Authorization: Bearer %4$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%2$d/hello | LC_ALL=C tr -cd ' -~\\n'
+                  curl -isS --http1.1 --cacert %4$s -H 'Authorization: Bearer %5$s' -H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' https://127.0.0.1:%6$d/hello | LC_ALL=C tr -cd ' -~\\n'
 
-                Send a syslog message by TCP and one by UDP, as a firewall does. See who has sent them, and where they arrived:
+                Send a syslog message by UDP. See who has sent messages, and where they arrived:
 
-                  %16$s
-                  %17$s
-                  source %10$s && %11$s get devices
-                  grep -h received: %15$s/director-?.log
+                  %7$s
+                  source %8$s && %9$s get devices
+                  grep -h received: %10$s/director-?.log
 
                 See what happens when a Director fails. Open a second terminal and keep sending requests:
 
-                  source %10$s
+                  source %8$s
                   while sleep 0.3; do curl -s --cacert "$USHER_CA" -H "Authorization: Bearer $USHER_TOKEN" $USHER_AGENT_URL/; done
 
                 Open a third terminal, and kill the first Director. The other two answer all requests:
 
-                  source %10$s
+                  source %8$s
                   kill -9 $USHER_DIRECTOR_1_PID
 
                 Start it again, and it answers again:
@@ -185,33 +206,28 @@ record QuickstartConfigRenderer(
 
                 Update the Directors from version 1.0.0, one at a time, while all requests are answered:
 
-                  %11$s rollout start quickstart 1.1.0 --watch
+                  %9$s rollout start quickstart 1.1.0 --watch
 
                 Version 1.2.0 never becomes healthy. After 20 s its first Director is rolled back:
 
-                  %11$s rollout start quickstart 1.2.0 --watch
+                  %9$s rollout start quickstart 1.2.0 --watch
 
                 A Director that was restarted or updated has a new PID: run the source command again to get it.
-
-                To stop everything, press Ctrl-C here.
                 """,
-                seconds,
-                ports.https(),
-                ports.http(),
-                token,
                 ports.admin(),
                 apiToken.reveal(),
                 ports.metrics(),
-                directory.root(),
                 ShellQuoting.quote(directory.authorityCertificateFile().toString()),
+                token,
+                ports.https(),
+                syslogCommand("udp"),
                 ShellQuoting.quote(directory.environmentFile().toString()),
-                ShellQuoting.quote(System.getProperty("usher.launcher", "usher")),
-                QuickstartUser.EMAIL,
-                user.password(),
-                ports.syslog(),
-                ShellQuoting.quote(directory.root().toString()),
-                syslogCommand("tcp"),
-                syslogCommand("udp"));
+                launcher(),
+                ShellQuoting.quote(directory.root().toString()));
+    }
+
+    private static String launcher() {
+        return ShellQuoting.quote(System.getProperty("usher.launcher", "usher"));
     }
 
     /// Only the `logger` of Linux has these options.

@@ -84,6 +84,10 @@ public record QuickstartDirectory(Path root) {
         return root.resolve("quickstart.env");
     }
 
+    Path examplesFile() {
+        return root.resolve("examples.txt");
+    }
+
     /// Standard output and error of a process.
     Path processLogFile(String process) {
         return root.resolve(process + ".log");

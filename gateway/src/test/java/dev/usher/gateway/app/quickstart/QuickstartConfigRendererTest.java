@@ -94,6 +94,18 @@ class QuickstartConfigRendererTest {
         assertThat(requireNonNull(director).port()).isEqualTo(9083);
     }
 
+    @Test
+    void theWelcomeFitsATerminalOf80ColumnsAnd24Rows() {
+        var directory = new QuickstartDirectory(Path.of("/tmp/usher-quickstart-12345678901234567890"));
+        var renderer = new QuickstartConfigRenderer(directory, new QuickstartPorts(0), true, API_TOKEN, USER);
+
+        var welcome = renderer.welcomeMessage(API_TOKEN.reveal(), 10);
+
+        int rows = welcome.lines().mapToInt(line -> 1 + line.length() / 80).sum();
+        assertThat(rows).isLessThan(24);
+        assertThat(welcome).contains("/login", "curl ", "Hello by TCP", " status\n", "/examples.txt");
+    }
+
     private QuickstartDirectory newDirectory() throws Exception {
         var directory = QuickstartDirectory.open(temporaryFolder.resolve("a \"quoted\" name"));
         Files.writeString(directory.authorityCertificateFile(), "");

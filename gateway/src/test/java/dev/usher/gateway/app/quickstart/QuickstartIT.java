@@ -119,15 +119,9 @@ class QuickstartIT {
     void thePrintedRolloutsUpdateAndRollBack(@TempDir Path workingDirectory) throws Exception {
         var data = workingDirectory.resolve("data dir");
         try (var quickstart = RunningQuickstart.start(launcher, data, workingDirectory)) {
-            Eventually.holds(
-                    "the commands are printed",
-                    TIMEOUT,
-                    () -> quickstart.output().contains("press Ctrl-C"));
             var source = "source "
                     + ShellQuoting.quote(data.resolve("quickstart.env").toString()) + ";";
-            var rollouts = quickstart
-                    .output()
-                    .lines()
+            var rollouts = quickstart.instructions().stream()
                     .filter(line -> line.contains(" rollout start "))
                     .toList();
 
@@ -212,11 +206,16 @@ class QuickstartIT {
                     .containsPattern("\n\n\\{\"director\":\"director-[123]\"}\n$");
             assertThat(counted(quickstart, "log_records")).isEqualTo(1);
             assertSyslogWorksAsPrinted(quickstart);
+            // Exit code 3 stands for a Director that is slow on a busy machine.
+            assertThat(quickstart.output().lines().filter(line -> line.endsWith(" status")))
+                    .singleElement()
+                    .satisfies(
+                            status -> assertThat(run(status + " || [ $? = 3 ]")).contains("syslog-tcp"));
         }
     }
 
-    private static void assertSyslogWorksAsPrinted(RunningQuickstart quickstart) {
-        var lines = quickstart.output().lines().map(String::strip).toList();
+    private static void assertSyslogWorksAsPrinted(RunningQuickstart quickstart) throws IOException {
+        var lines = quickstart.instructions();
         var loggers = lines.stream().filter(line -> line.startsWith("logger ")).toList();
         int next = lines.indexOf(loggers.getLast()) + 1;
         var getDevices = lines.get(next);
@@ -237,14 +236,9 @@ class QuickstartIT {
     }
 
     /// The commands between the addresses and the part about failures.
-    private static List<String> printedRequests(RunningQuickstart quickstart) {
-        Eventually.holds(
-                "the commands are printed", TIMEOUT, () -> quickstart.output().contains("press Ctrl-C"));
-        return quickstart
-                .output()
-                .lines()
+    private static List<String> printedRequests(RunningQuickstart quickstart) throws IOException {
+        return quickstart.instructions().stream()
                 .takeWhile(line -> !line.startsWith("See what happens"))
-                .map(String::strip)
                 .filter(line -> line.startsWith("curl ") || line.startsWith("printf "))
                 .toList();
     }

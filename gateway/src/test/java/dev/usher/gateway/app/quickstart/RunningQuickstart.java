@@ -2,6 +2,7 @@ package dev.usher.gateway.app.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.QuickstartOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,6 +130,17 @@ final class RunningQuickstart implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// What the quickstart has printed, and then the file of examples that it names.
+    List<String> instructions() throws IOException {
+        Eventually.holds("the commands are printed", TIMEOUT, () -> output().contains("press Ctrl-C"));
+        var examples = dataDirectory.toRealPath().resolve("examples.txt");
+        assertThat(output()).contains(examples.toString());
+        return (output() + Files.readString(examples))
+                .lines()
+                .map(String::strip)
+                .toList();
     }
 
     /// Runs the command that restarts a process, as a user would, and reads `quickstart.env` again.
