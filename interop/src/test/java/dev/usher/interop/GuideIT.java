@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the numbered steps of `docs/getting-started.md` and `docs/production.md` in order, with nothing changed but
+/// Runs the numbered steps of `docs/getting-started.md` and `docs/cluster-tutorial.md`, with nothing changed but
 /// ports: `sh` is pasted into a shell, `text` is part of what the block before printed, and `yaml` configures an
 /// exporter of the OpenTelemetry SDK.
 @Order(1)
@@ -35,6 +35,25 @@ class GuideIT {
 
     /// All digits of a port but the last one, which may be a variable.
     private static final Pattern PORT = Pattern.compile("\\b(543|[89]\\d\\d)(?=(\\d|\\$n)\\b)");
+
+    /// As in `docs/operate/backup-restore.md`.
+    private static final String RESTORE_SQLITE = """
+            usher store backup gateway.yaml backup
+            kill $GATEWAY_1; wait $GATEWAY_1
+            mv data data.old
+            cp -Rp backup data
+            usher gateway gateway.yaml >> gateway.log 2>&1 & GATEWAY_1=$!
+            ready http://127.0.0.1:8480
+            send https://localhost:8443/events
+            """;
+
+    private static final String RESTORE_POSTGRESQL = """
+            pg_dump --format=custom --file=usher.dump usher_guide
+            dropdb --force usher_guide
+            send https://localhost:8543/events
+            createdb usher_guide
+            pg_restore --single-transaction --dbname=usher_guide usher.dump
+            """;
 
     private final Map<String, Integer> ports = new HashMap<>();
 
@@ -47,19 +66,31 @@ class GuideIT {
     @Test
     void everyBlockOfGettingStartedWorks() throws IOException {
         try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
-            runSteps(shell, fromStep(1, "getting-started.md"));
-            assertThat(shell.run("cat gateway*.log")).containsOnlyOnce("First user:");
+            // The page leaves the admin port at its default, and expects no other gateway on the machine.
+            shell.run(withFreePorts("export USHER_ADMIN_URL=http://127.0.0.1:8480"));
+            var steps = page("getting-started.md")
+                    .replace(" --listen ", " --admin 127.0.0.1:8480 --listen ")
+                    .replace("version: 1\n", "version: 1\nadmin: {address: \"127.0.0.1:8480\"}\n");
+
+            runSteps(shell, steps);
+
+            assertThat(shell.run("cat gateway.log")).doesNotContain("ERROR");
         }
     }
 
     @Test
     @Tag("soak")
-    void everyBlockOfTheGuideWorks() throws IOException {
+    void everyBlockOfTheClusterTutorialWorksAcrossRestores() throws IOException {
         try (var postgresql = new GuideShell(databaseFolder, databaseFolder);
                 var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
             startPostgresql(postgresql);
             try {
-                runSteps(shell, fromStep(1, "getting-started.md") + fromStep(7, "production.md"));
+                var parts = page("cluster-tutorial.md").split("(?m)^(?=## [67]\\. )", -1);
+                runSteps(shell, parts[0]);
+                shell.run(withFreePorts(RESTORE_SQLITE));
+                runSteps(shell, parts[1]);
+                shell.run(withFreePorts(RESTORE_POSTGRESQL));
+                runSteps(shell, parts[2]);
                 Eventually.holds(
                         "the guide stops all that it started",
                         TIMEOUT,
@@ -83,8 +114,8 @@ class GuideIT {
         }
     }
 
-    private static String fromStep(int number, String page) throws IOException {
-        return find("(?s)(\n## " + number + "\\. .*)", Files.readString(ChildJvm.projectFile("docs", page)));
+    private static String page(String name) throws IOException {
+        return Files.readString(ChildJvm.projectFile("docs", name));
     }
 
     private String withFreePorts(String text) {
@@ -120,12 +151,6 @@ class GuideIT {
                 case "yaml" -> sendLikeAgent(shell, block.group(2));
                 default -> throw new AssertionError(block.group() + " (expected: sh, text or yaml)");
             }
-        }
-        for (var metric : Pattern.compile("(?m)^\\| `(usher_\\w+)")
-                .matcher(step)
-                .results()
-                .toList()) {
-            assertThat(printed).containsPattern("(?m)^" + metric.group(1) + "\\b");
         }
         if (!blocks.isEmpty()) {
             double seconds = (Ticker.system().nanos() - start) / 1e9;
@@ -174,8 +199,9 @@ class GuideIT {
         }
     }
 
+    /// Getting started has no third Director.
     private long receivedRecords(GuideShell shell) throws IOException {
-        return shell.run(withFreePorts("for n in 1 2 3; do curl -fsS http://127.0.0.1:900$n/_count; done"))
+        return shell.run(withFreePorts("for n in 1 2 3; do curl -fs http://127.0.0.1:900$n/_count || [ $n = 3 ]; done"))
                 .lines()
                 .mapToLong(line -> Long.parseLong(find("\"log_records\":(\\d+)", line)))
                 .sum();

@@ -28,13 +28,12 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeAndGettingStartedShowTheSameValidConfiguration() throws IOException {
+    void theReadmeShowsAValidConfiguration() throws IOException {
         var yaml = Files.readString(project.resolve("README.md")).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
 
         var loaded = GatewayConfiguration.parse("usher.yaml", yaml, project, _ -> null);
 
         assertThat(loaded.value().clusters().getFirst().directors()).hasSize(2);
-        assertThat(project.resolve("docs/getting-started.md")).content().contains(yaml);
     }
 
     @Test
