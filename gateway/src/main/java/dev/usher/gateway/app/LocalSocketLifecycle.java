@@ -4,6 +4,8 @@ import dev.usher.gateway.app.client.LocalSocket;
 import dev.usher.gateway.control.api.server.LocalApiServer;
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -41,10 +43,7 @@ final class LocalSocketLifecycle {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "as this user on this machine, run \"usher status\" to see the traffic, or \"usher console\" for a link"
-                            + " to the console");
+            LOG.log(System.Logger.Level.INFO, advice(socket));
         } catch (IOException | CompletionException problem) {
             close();
             LOG.log(
@@ -53,6 +52,38 @@ final class LocalSocketLifecycle {
                             + " bytes): {1}",
                     LocalSocket.parentFolder(),
                     problem.getMessage());
+        }
+    }
+
+    private static String advice(LocalSocket socket) {
+        var folder = LocalSocket.parentFolder();
+        if (isPrivateMount(folder)) {
+            return "commands need a login, as this process has a private " + folder
+                    + "; under systemd, add RuntimeDirectory=usher to its unit";
+        }
+        return "as user " + socket.owner().getName() + " on this machine, run \"usher status\" to see the traffic, or"
+                + " \"usher console\" for a link to the console";
+    }
+
+    /// Whether the first process of the machine or container sees another folder there. A unit may hide that process.
+    private static boolean isPrivateMount(Path folder) {
+        var own = mountAt(folder, "self");
+        var common = mountAt(folder, "1");
+        return own != null
+                && !own.isEmpty()
+                && (common == null ? own.contains("/systemd-private-") : !own.equals(common));
+    }
+
+    /// The device and root of what a process has mounted at `folder`; empty if nothing, and null if it is unknown.
+    private static @Nullable String mountAt(Path folder, String process) {
+        try {
+            return Files.readAllLines(Path.of("/proc", process, "mountinfo")).stream()
+                    .map(line -> line.split(" ", -1))
+                    .filter(fields -> fields.length > 4 && fields[4].equals(folder.toString()))
+                    .map(fields -> fields[2] + fields[3])
+                    .reduce("", (_, topmost) -> topmost);
+        } catch (IOException _) {
+            return null;
         }
     }
 

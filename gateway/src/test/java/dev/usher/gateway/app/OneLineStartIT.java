@@ -63,6 +63,7 @@ class OneLineStartIT {
         assertThat(first.output()).contains("usher status", "usher console").doesNotContainIgnoringCase("warn");
 
         assertThat(run(NOBODY, "console", 1)).contains("gateway: none found");
+        assertThat(run(0, "status", 1)).contains("sudo -u '#" + OWNER + "' usher status");
         var curl = " curl -sf --unix-socket $0/t/usher-*/api http://localhost/api/v1/status";
         shell(as(OWNER) + curl + " && ! " + as(NOBODY) + curl);
         assertThat(run(OWNER, line, 2)).contains("a folder that no running gateway uses");
@@ -85,6 +86,30 @@ class OneLineStartIT {
 
             aSecondGatewayMustBeChosenUntilItHasAUser(second, ports.findFree());
         }
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("control")
+    void theLogAdvisesOnlyCommandsThatFindAGatewayWithPrivateTemporaryFiles() {
+        var line = "gateway --health-check none --admin 127.0.0.1:0 --listen 127.0.0.1:0 --to 127.0.0.1:1";
+        var privateFiles = "mount -t tmpfs none $0/t && ";
+        shell("install -d -o " + OWNER + " $0/run/usher");
+        var sharedRun = "mount --bind $0/run /run && ";
+
+        var hidden = await(withOwnMounts(privateFiles + script(OWNER, "", line)), " started;");
+        var unit = await(
+                withOwnMounts(privateFiles + sharedRun + script(OWNER, "RUNTIME_DIRECTORY=/run/usher", line)),
+                " started;");
+
+        assertThat(hidden.output()).contains("RuntimeDirectory=usher").doesNotContain("usher status");
+        assertThat(unit.output()).contains("as user " + OWNER, "usher status");
+        await(withOwnMounts(sharedRun + script(OWNER, "", "console")), "/login#link=");
+        await(withOwnMounts(sharedRun + script(0, "", "get directors")), "sudo -u '#" + OWNER + "' usher get");
+    }
+
+    private JavaProcess withOwnMounts(String script) {
+        return start("exec unshare --mount sh -c '" + script + "' $0");
     }
 
     private void aSecondGatewayMustBeChosenUntilItHasAUser(JavaProcess other, int adminPort) throws IOException {
@@ -127,10 +152,14 @@ class OneLineStartIT {
     }
 
     private JavaProcess usher(int user, String line) {
-        return start("cd $0; ulimit -n 1024; exec env -i USHER_WARM_UP=false " + as(user) + " "
+        return start(script(user, "", line));
+    }
+
+    private static String script(int user, String variables, String line) {
+        return "cd $0 && ulimit -n 1024 && exec env -i USHER_WARM_UP=false " + variables + " " + as(user) + " "
                 + System.getProperty("java.home")
                 + "/bin/java @jvm.options -XX:TieredStopAtLevel=1 -Xmx192m -Djava.io.tmpdir=$0/t -jar usher.jar "
-                + line);
+                + line;
     }
 
     private static String as(int user) {

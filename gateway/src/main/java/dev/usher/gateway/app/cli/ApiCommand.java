@@ -96,7 +96,9 @@ public abstract class ApiCommand extends OutputCommand {
             }
             onNoAccess(target.url());
             throw wrongUsage(target.url() + ": not logged in (expected: usher login"
-                    + (contextName.isEmpty() ? ", or an API token in USHER_API_TOKEN)" : ")"));
+                    + (contextName.isEmpty()
+                            ? ", or an API token in USHER_API_TOKEN)" + OwnGatewayChoice.adviceOnOtherUsers(spec)
+                            : ")"));
         }
         return newClient(target, target.credential());
     }

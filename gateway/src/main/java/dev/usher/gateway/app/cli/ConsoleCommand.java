@@ -27,7 +27,8 @@ final class ConsoleCommand extends OutputCommand {
             if (client == null) {
                 throw new IOException("gateway: none found" + (address.isEmpty() ? "" : " at " + address)
                         + " (expected: one that this user runs on this machine, without admin.users and admin.oidc;"
-                        + " for any other, open its admin address and log in)");
+                        + " for any other, open its admin address and log in)"
+                        + OwnGatewayChoice.adviceOnOtherUsers(spec));
             }
             var link = client.post("/local/links");
             note("Open this link within " + link.getLong("expires_in_seconds") / 60 + " minutes. It logs in once.");

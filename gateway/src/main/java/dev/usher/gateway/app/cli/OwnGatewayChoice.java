@@ -1,14 +1,27 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.LocalSocket;
 import dev.usher.gateway.app.client.OwnGateway;
 import java.io.IOException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /// Chooses among the gateways that take this user's commands without a login.
 final class OwnGatewayChoice {
+    private static final int USERS_SHOWN_MAX = 3;
 
     private OwnGatewayChoice() {}
+
+    /// The end of a message that no gateway was found; empty unless another user runs one.
+    static String adviceOnOtherUsers(CommandSpec command) {
+        return LocalSocket.otherOwners().stream()
+                .limit(USERS_SHOWN_MAX)
+                .map(user -> "; for the gateway of user " + user + ", use sudo -u "
+                        + (user.matches("\\d+") ? "'#" + user + "'" : user) + " " + command.qualifiedName())
+                .collect(Collectors.joining());
+    }
 
     /// Null if there is none. With several, it lists them and reports wrong usage.
     ///

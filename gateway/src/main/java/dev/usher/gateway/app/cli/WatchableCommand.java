@@ -55,7 +55,8 @@ abstract class WatchableCommand extends ApiCommand {
     @Override
     final void onNoAccess(String address) throws IOException {
         throw new IOException(address + ": no gateway of yours answers on a local socket, and you are not logged in"
-                + " (expected: a running gateway, usher login, or an API token in USHER_API_TOKEN)");
+                + " (expected: a running gateway, usher login, or an API token in USHER_API_TOKEN)"
+                + OwnGatewayChoice.adviceOnOtherUsers(spec));
     }
 
     final JsonObject get(String path) throws IOException {

@@ -24,22 +24,32 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import jdk.net.ExtendedSocketOptions;
 
 /// The Unix socket on which a gateway serves the management API to its own user. *Immutable;* its methods block.
 ///
-/// It lies in a private folder among the temporary files, where commands find it without the gateway's file. The
-/// folder's name is random, so that no other user can take it first.
+/// It lies in a private folder among the temporary files, or in the runtime folder of the systemd unit, where commands
+/// find it without the gateway's file. The folder's name is random, so no other user can take it first.
 ///
-/// @param owner the user of this process
+/// @param owner the user of its folder; outside this class always that of this process
 public record LocalSocket(Path path, UserPrincipal owner) {
 
     private static final Pattern FOLDER = Pattern.compile("usher-(\\d{1,10})-\\d+");
     private static final String FILE = "api";
+    private static final Path UNIT_FOLDER = Path.of("/run/usher");
     private static final int SOCKETS_MAX = 1024;
     private static final int RESPONSE_BYTES_MAX = 16 << 20;
 
+    /// Where this process creates its folder.
     public static Path parentFolder() {
+        var granted = System.getenv().getOrDefault("RUNTIME_DIRECTORY", "");
+        return List.of(granted.split(":")).contains(UNIT_FOLDER.toString()) && Files.isWritable(UNIT_FOLDER)
+                ? UNIT_FOLDER
+                : temporaryFolder();
+    }
+
+    private static Path temporaryFolder() {
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
@@ -53,12 +63,35 @@ public record LocalSocket(Path path, UserPrincipal owner) {
 
     /// The sockets in folders of this user, whether or not a gateway listens.
     static List<LocalSocket> findAll() {
-        try (var entries = Files.list(parentFolder())) {
+        return find(true);
+    }
+
+    /// The other users who seem to run a gateway. Anybody can create such a folder, so no command connects to their
+    /// sockets, not even as root: it would hand over the secrets of its request, and believe the response.
+    public static List<String> otherOwners() {
+        return find(false).stream()
+                .filter(LocalSocket::hasProcess)
+                .map(socket -> socket.owner.getName())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static List<LocalSocket> find(boolean own) {
+        return Stream.of(temporaryFolder(), UNIT_FOLDER)
+                .distinct()
+                .flatMap(parent -> findIn(parent, own).stream())
+                .toList();
+    }
+
+    private static List<LocalSocket> findIn(Path parent, boolean own) {
+        try (var entries = Files.list(parent)) {
             var user = currentUser();
             return entries.filter(folder ->
-                            FOLDER.matcher(String.valueOf(folder.getFileName())).matches() && isOwnedBy(user, folder))
+                            FOLDER.matcher(String.valueOf(folder.getFileName())).matches())
+                    .flatMap(LocalSocket::inFolder)
+                    .filter(socket -> socket.owner.equals(user) == own)
                     .limit(SOCKETS_MAX)
-                    .map(folder -> new LocalSocket(folder.resolve(FILE), user))
                     .toList();
         } catch (IOException | UncheckedIOException _) {
             return List.of(); // No gateway can have a socket in such a folder.
@@ -76,18 +109,23 @@ public record LocalSocket(Path path, UserPrincipal owner) {
         }
     }
 
-    private static boolean isOwnedBy(UserPrincipal user, Path folder) {
+    /// Empty if the folder has just been removed.
+    private static Stream<LocalSocket> inFolder(Path folder) {
         try {
-            return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(user);
+            return Stream.of(new LocalSocket(folder.resolve(FILE), Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS)));
         } catch (IOException _) {
-            return false;
+            return Stream.empty();
         }
     }
 
     /// A missing process is not enough, as containers may share the temporary files.
     private boolean isAbandoned() {
+        return !hasProcess() && !isListening();
+    }
+
+    private boolean hasProcess() {
         var name = FOLDER.matcher(String.valueOf(folder().getFileName()));
-        return name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty() && !isListening();
+        return name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isPresent();
     }
 
     /// Whether a process listens, even one that hangs.
