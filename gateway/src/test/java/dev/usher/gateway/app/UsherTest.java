@@ -242,8 +242,8 @@ class UsherTest {
         assertThat(usher("dance")).isEqualTo(2);
         assertThat(usher("token", "new")).isEqualTo(2);
         assertThat(usher("token", "new", "--name", "a b")).isEqualTo(2);
-        assertThat(usher("token", "new", "--name", "a", "--expires", "never")).isEqualTo(2);
-        assertThat(err.toString()).contains("never (expected: 1_month, 3_months, 1_year, unlimited)");
+        assertThat(usher("token", "new", "--name", "a", "--expires", "soon")).isEqualTo(2);
+        assertThat(err.toString()).contains("soon (expected: 1_month, 3_months, 1_year, unlimited)");
     }
 
     @Test

@@ -137,7 +137,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.click("Import…");
         form.fill(
                 "Names and digests",
-                "office a6988e09e34553cd67da5ff2252bf767ad679629dbf077823a4a14e0eff0803f tenant=acme");
+                "name,digest,attributes\noffice,a6988e09e34553cd67da5ff2252bf767ad679629dbf077823a4a14e0eff0803f,tenant='acme',");
         form.confirm("Import tokens");
         form.click("Edit office");
         form.fill("Bytes a second", "1MiB");

@@ -40,6 +40,11 @@ public final class TypedText {
         return strip(text).toLowerCase(Locale.ROOT).replace('-', '_').replace(' ', '_');
     }
 
+    /// Whether the text says of an expiry that there is none.
+    public static boolean meansNever(String text) {
+        return keyword(text).matches("unlimited|never|none|forever");
+    }
+
     /// Null if the text means neither true nor false.
     static @Nullable Boolean truthValue(String text) {
         return switch (keyword(text)) {

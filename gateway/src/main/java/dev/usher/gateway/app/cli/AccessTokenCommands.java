@@ -1,6 +1,5 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
@@ -8,7 +7,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,13 +27,11 @@ public final class AccessTokenCommands {
     public static final class ValidityConverter implements ITypeConverter<Validity> {
         @Override
         public Validity convert(String value) {
-            var all = List.of(Validity.values());
-            var words = all.stream().map(Validity::toString).toList();
-            int index = words.indexOf(TypedText.keyword(value));
-            if (index < 0) {
-                throw new TypeConversionException(value + " (expected: " + String.join(", ", words) + ")");
+            try {
+                return Validity.parse(value);
+            } catch (IllegalArgumentException problem) {
+                throw new TypeConversionException(problem.getMessage());
             }
-            return all.get(index);
         }
     }
 
@@ -43,7 +42,7 @@ public final class AccessTokenCommands {
                 names = "--expires",
                 paramLabel = "TIME",
                 converter = ValidityConverter.class,
-                description = "1_month, 3_months (default), 1_year or unlimited.")
+                description = "How long a token is valid: 1_month, 3_months (default), 1_year or unlimited.")
         private Validity expires = Validity.THREE_MONTHS;
 
         @Option(
@@ -72,17 +71,17 @@ public final class AccessTokenCommands {
         @Option(
                 names = "--bytes-per-second",
                 paramLabel = "SIZE",
-                description = "Its limit at each gateway, such as 10MiB. Default: unlimited.")
+                description = "A token's limit at each gateway, such as 10MiB. Default: unlimited.")
         private @Nullable String bytesPerSecond;
 
         final JsonObject create(String cluster, String name) throws IOException {
-            var token = apiClient().post("/clusters/" + cluster + "/tokens", body(name, List.of()));
+            var token = apiClient().post("/clusters/" + cluster + "/tokens", body(name, Map.of()));
             AdminApiClient.requireText(token, "value");
             return token;
         }
 
-        /// @param ownAttributes as `NAME=VALUE`; they go before those of the options
-        final JsonObject body(String name, List<String> ownAttributes) {
+        /// @param ownAttributes they go before those of the options
+        final JsonObject body(String name, Map<String, String> ownAttributes) {
             requireValue("--listener", listeners);
             requireValue("--source", sources);
             var body = new JsonObject()
@@ -90,7 +89,8 @@ public final class AccessTokenCommands {
                     .put("expires", expires.toString())
                     .put("listeners", new JsonArray(listeners))
                     .put("sources", new JsonArray(sources));
-            var all = byName("--attribute", attributes).mergeIn(byName("attribute of " + name, ownAttributes));
+            var all = attributesOfFlags();
+            all.putAll(ownAttributes);
             if (!all.isEmpty()) {
                 body.put("attributes", all);
             }
@@ -104,14 +104,12 @@ public final class AccessTokenCommands {
             }
         }
 
-        private JsonObject byName(String field, List<String> pairs) {
-            var byName = new JsonObject();
-            for (var attribute : pairs) {
-                var parts = attribute.split("=", 2);
-                if (parts.length < 2 || byName.containsKey(parts[0].strip())) {
-                    throw wrongUsage(field + ": " + attribute + " (expected: NAME=VALUE, each name once)");
+        private Map<String, String> attributesOfFlags() {
+            var byName = new LinkedHashMap<String, String>();
+            for (var text : attributes) {
+                if (!TypedAttributes.FLAG.read(text, byName)) {
+                    throw wrongUsage("--attribute: " + text + " (expected: NAME=VALUE, each name once)");
                 }
-                byName.put(parts[0].strip(), parts[1]);
             }
             return byName;
         }

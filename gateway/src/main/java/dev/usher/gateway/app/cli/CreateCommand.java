@@ -141,7 +141,10 @@ final class CreateCommand {
                 description = "http (default), tcp (default of a pool), grpc or none.")
         private @Nullable String healthCheck;
 
-        @Option(names = "--health-path", paramLabel = "PATH", description = "For an http check. Default: /health.")
+        @Option(
+                names = "--health-path",
+                paramLabel = "PATH",
+                description = "The path of an http check. Default: /health.")
         private @Nullable String healthPath;
 
         final Integer createCluster(JsonObject body) throws IOException {
@@ -168,10 +171,10 @@ final class CreateCommand {
                         "1 to " + PoolKeys.SIZE_MAX + ", each HOST:PORT, a URL, or the name of a standalone Director.")
         private List<String> directors = new ArrayList<>();
 
-        @Option(names = "--dns", paramLabel = "NAME", description = "Or discovers them by A and AAAA records.")
+        @Option(names = "--dns", paramLabel = "NAME", description = "Discovers the Directors by A and AAAA records.")
         private @Nullable String dns;
 
-        @Option(names = "--srv", paramLabel = "NAME", description = "Or discovers them by SRV records.")
+        @Option(names = "--srv", paramLabel = "NAME", description = "Discovers the Directors by SRV records.")
         private @Nullable String srv;
 
         @Option(
@@ -233,13 +236,16 @@ final class CreateCommand {
         @Option(names = "--port", paramLabel = "PORT", description = "The coordination port. Default: 8081.")
         private @Nullable Integer port;
 
-        @Option(names = "--tls-certificate", paramLabel = "FILE", description = "For a self-managed cluster, in PEM.")
+        @Option(
+                names = "--tls-certificate",
+                paramLabel = "FILE",
+                description = "The certificate of a self-managed cluster, in PEM.")
         private @Nullable Path certificate;
 
-        @Option(names = "--tls-key", paramLabel = "FILE", description = "The certificate's private key.")
+        @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of --tls-certificate.")
         private @Nullable Path key;
 
-        @Option(names = "--tls-ca", paramLabel = "FILE", description = "The certificate's authority.")
+        @Option(names = "--tls-ca", paramLabel = "FILE", description = "The authority of --tls-certificate.")
         private @Nullable Path authority;
 
         @Option(names = "--plaintext", description = "Coordination without TLS.")
@@ -299,7 +305,10 @@ final class CreateCommand {
         @Option(names = "--cluster", paramLabel = "CLUSTER", description = "The cluster that it sends to.")
         private @Nullable String cluster;
 
-        @Option(names = "--director", paramLabel = "DIRECTOR", description = "Or a Director without a cluster.")
+        @Option(
+                names = "--director",
+                paramLabel = "DIRECTOR",
+                description = "In place of --cluster: the standalone Director that it sends to.")
         private @Nullable String director;
 
         @Override
@@ -339,7 +348,7 @@ final class CreateCommand {
                 var imported = apiClient()
                         .post(
                                 "/clusters/" + cluster + "/tokens",
-                                body(name, List.of()).put("digest", digest));
+                                body(name, Map.of()).put("digest", digest));
                 note("token " + name + " imported; expires: "
                         + Objects.toString(imported.getValue("expires_at"), "never"));
                 return print(imported, _ -> "");

@@ -8,9 +8,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,22 +26,20 @@ final class ImportCommand {
     @Command(name = "tokens", description = "Imports tokens that senders already have. It can be repeated.")
     static final class ImportTokens extends AccessTokenCommands.TokenCreation {
 
-        private static final Pattern LINE =
-                Pattern.compile("\\S+\\s+(?i:sha256:)?\\p{XDigit}{64}(?:\\s+[^\\s=]+=\\S+)*+");
-
         @Option(
                 names = "--cluster",
                 required = true,
                 paramLabel = "CLUSTER",
                 converter = NameConverter.class,
-                description = "Their cluster.")
+                description = "The cluster of the tokens.")
         private String cluster = "";
 
         @Option(
                 names = {"-f", "--file"},
                 required = true,
                 paramLabel = "FILE",
-                description = "Lines of NAME DIGEST [ATTRIBUTE=VALUE...], or - for standard input.")
+                description = "Lines of NAME DIGEST [ATTRIBUTE=VALUE...], or CSV with a header such as"
+                        + " name,digest,tenant; - for standard input.")
         private Path file = Path.of("-");
 
         @Override
@@ -68,24 +65,17 @@ final class ImportCommand {
         }
 
         private List<JsonObject> read() {
-            var tokens = new ArrayList<JsonObject>();
-            int number = 0;
-            for (var line : text().lines().map(String::strip).toList()) {
-                number++;
-                if (line.isEmpty() || line.startsWith("#")) {
-                    continue;
-                }
-                // The line is not shown, as it may have a token's value.
-                if (!LINE.matcher(line).matches()) {
-                    throw wrongUsage("--file: line " + number
-                            + " (expected: a name, the 64 hex digits of a SHA-256, and any ATTRIBUTE=VALUE)");
-                }
-                var words = List.of(line.split("\\s+", -1));
-                tokens.add(
-                        body(words.getFirst(), words.subList(2, words.size())).put("digest", words.get(1)));
-            }
+            var entries = checked(() -> TokenListReader.read(text()));
+            var tokens = entries.stream()
+                    .map(entry -> body(entry.name(), entry.attributes()).put("digest", entry.digest()))
+                    .toList();
             if (tokens.isEmpty()) {
                 throw wrongUsage("--file: " + file + " (expected: at least one token)");
+            }
+            var attributes = new TreeSet<String>();
+            entries.forEach(entry -> attributes.addAll(entry.attributes().keySet()));
+            if (!attributes.isEmpty()) {
+                note("Attributes in the file: " + KnownNames.list(List.copyOf(attributes)));
             }
             return tokens;
         }

@@ -8,6 +8,7 @@ import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.net.TypedIpRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// One object in a manifest: a YAML file with the lists `directors`, `clusters`, `devices` and `tokens`.
@@ -103,9 +105,11 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
 
     /// Gives their clean form to the values that are compared with the gateway's without a dry run.
     private void cleanComparedValues() {
-        var keyword = kind == ResourceKind.TOKEN ? "expires" : "type";
-        if (kind != ResourceKind.DEVICE && settings.getValue(keyword) instanceof String text) {
-            settings.put(keyword, TypedText.keyword(text));
+        if (kind != ResourceKind.DEVICE && settings.getValue("type") instanceof String text) {
+            settings.put("type", TypedText.keyword(text));
+        }
+        if (settings.getValue("expires") instanceof String text) {
+            settings.put("expires", clean(text, typed -> Validity.parse(typed).toString()));
         }
         if (settings.getValue("address") instanceof String text) {
             settings.put("address", TypedText.strip(text));
@@ -114,14 +118,18 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
             settings.put(
                     "sources",
                     new JsonArray(sources.stream()
-                            .map(source -> source instanceof String text ? cleanSource(text) : source)
+                            .map(source -> source instanceof String text
+                                    ? clean(
+                                            text,
+                                            typed -> TypedIpRange.parse(typed).text())
+                                    : source)
                             .toList()));
         }
     }
 
-    private static String cleanSource(String text) {
+    private static String clean(String text, UnaryOperator<String> parser) {
         try {
-            return TypedIpRange.parse(TypedText.strip(text)).text();
+            return parser.apply(TypedText.strip(text));
         } catch (IllegalArgumentException _) {
             return text; // The plan reports it, with its position.
         }

@@ -62,11 +62,19 @@ public record AccessTokenRequestBody(
             return days <= 31 ? ONE_MONTH : days <= 92 ? THREE_MONTHS : ONE_YEAR;
         }
 
-        private static Validity parse(String requested) {
-            return Arrays.stream(values())
-                    .filter(validity -> validity.text.equals(TypedText.keyword(requested)))
-                    .findFirst()
-                    .orElseThrow(IllegalArgumentException::new);
+        /// Also reads `never`, `1y` and `12 months`. Days are refused, as months differ in length.
+        ///
+        /// @throws IllegalArgumentException with the text and what was expected
+        public static Validity parse(String typed) {
+            if (TypedText.meansNever(typed)) {
+                return UNLIMITED;
+            }
+            return switch (TypedText.keyword(typed).replaceFirst("_?(?:(mo)(?:nths?)?|(y)(?:r|ears?)?)$", "$1$2")) {
+                case "1mo" -> ONE_MONTH;
+                case "3mo" -> THREE_MONTHS;
+                case "12mo", "1y" -> ONE_YEAR;
+                default -> throw new IllegalArgumentException(typed + " (expected: " + EXPIRES.expected() + ")");
+            };
         }
 
         @Override

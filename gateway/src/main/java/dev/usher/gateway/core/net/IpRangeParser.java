@@ -106,7 +106,10 @@ record IpRangeParser(String text) {
         var octets = part.split("\\.", -1);
         if (octets.length != 4) {
             throw mistake(
-                    octets.length + (octets.length == 1 ? " octet" : " octets"), "expected four, as in 192.0.2.1");
+                    octets.length + (octets.length == 1 ? " octet" : " octets"),
+                    text.contains("-")
+                            ? "expected four at each end, as in 192.0.2.10-192.0.2.20"
+                            : "expected four, as in 192.0.2.1");
         }
         for (int i = 0; i < octets.length; i++) {
             var octet = octets[i];

@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 public final class TypedIpRange {
 
     private static final int LENGTH_MAX = 200;
-    private static final Pattern DASH = Pattern.compile("\\h*\\p{Pd}\\h*");
+    private static final Pattern DASH =
+            Pattern.compile("\\h*(?:\\p{Pd}|\\.\\.(?=\\h*\\d+(?:\\.\\d+){3}$)|\\hto\\h)\\h*");
+    private static final Pattern SHORT_END = Pattern.compile("^([^-]*[.:])(\\p{XDigit}+)-(\\p{XDigit}+)$");
     private static final Pattern SLASH = Pattern.compile("\\h*/\\h*");
     private static final Pattern BRACKETS = Pattern.compile("\\[([0-9A-Fa-f]*:[0-9A-Fa-f:.]*)](?=$|[/-])");
     private static final Pattern WITH_MASK = Pattern.compile("([\\d.]+)(?:/|\\h+(?=255\\.|0\\.))(\\d+(?:\\.\\d+){3})");
@@ -27,7 +29,9 @@ public final class TypedIpRange {
         return IpRange.parse(
                 masked.matches()
                         ? masked.group(1) + "/" + prefixLength(text, masked.group(1), masked.group(2))
-                        : BRACKETS.matcher(clean).replaceAll("$1"));
+                        : SHORT_END
+                                .matcher(BRACKETS.matcher(clean).replaceAll("$1"))
+                                .replaceFirst("$1$2-$1$3"));
     }
 
     private static int prefixLength(String text, String address, String netmask) {

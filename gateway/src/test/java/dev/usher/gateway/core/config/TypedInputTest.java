@@ -106,6 +106,12 @@ class TypedInputTest {
             switch | "OFF" | false
             source | 10.0.0.1 - 10.0.0.9 | 10.0.0.1-10.0.0.9
             source | 10.0.0.1–10.0.0.9 | 10.0.0.1-10.0.0.9
+            source | 192.0.2.10-20 | 192.0.2.10-192.0.2.20
+            source | 192.0.2.10 – 20 | 192.0.2.10-192.0.2.20
+            source | 192.0.2.10..192.0.2.20 | 192.0.2.10-192.0.2.20
+            source | 192.0.2.10 to 192.0.2.20 | 192.0.2.10-192.0.2.20
+            source | "2001:db8::10-2f" | "2001:db8::10-2001:db8::2f"
+            expires | Never | unlimited
             source | 10.0.0.0/255.0.0.0 | 10.0.0.0/8
             source | 10.0.0.0 255.255.254.0 | 10.0.0.0/23
             source | 0.0.0.0 / 0.0.0.0 | 0.0.0.0/0
@@ -154,6 +160,9 @@ class TypedInputTest {
             source | 0.0.0.0 255.255.255.255 | a wildcard mask
             source | 10.0.0.0/255.0.255.0 | a mask with gaps
             source | 10.0.0.1/255.0.0.0 | host bits are set
+            source | 192.0.2.20-10 | the lower one first
+            source | 192.0.2.10-3.20 | 192.0.2.10-192.0.2.20
+            source | 192.0.2-3.0 | 192.0.2.10-192.0.2.20
             idle | 1M | minutes or months
             size | 64MB | 1000 or of 1024
             number | ${env:PORT} | quotes around a reference

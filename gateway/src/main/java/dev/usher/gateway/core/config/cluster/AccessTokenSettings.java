@@ -2,6 +2,7 @@ package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
@@ -94,9 +95,7 @@ public record AccessTokenSettings(
     }
 
     private static Optional<Instant> parseExpiry(String text) {
-        return text.equalsIgnoreCase("unlimited")
-                ? Optional.empty()
-                : Optional.of(DurationAndSizeFormat.parseInstant(text));
+        return TypedText.meansNever(text) ? Optional.empty() : Optional.of(DurationAndSizeFormat.parseInstant(text));
     }
 
     /// The listeners of a file are read before its clusters.

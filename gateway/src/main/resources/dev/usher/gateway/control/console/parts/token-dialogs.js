@@ -1,10 +1,11 @@
 // The dialogs that create, import, change and rotate access tokens.
-import { ApiError, send } from '../api.js';
+import { send } from '../api.js';
 import { count, time } from '../format.js';
 import { html } from '../lit.js';
 import { field } from '../ui/form.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { EXPIRIES } from './cluster-fields.js';
+import { readAttributes, readTokens } from './typed-tokens.js';
 
 /**
  * @typedef {import('../ui/form.js').Form} Form
@@ -48,10 +49,7 @@ export const askToImport = (cluster) =>
     `,
     confirm: 'Import tokens',
     async run(/** @type {Form} */ form) {
-      const tokens = lines(form, 'lines').map((line) => {
-        const [name, digest, ...pairs] = line.split(/\s+/);
-        return { name, digest, attributes: attributes(pairs), ...scope(form) };
-      });
+      const tokens = readTokens(lines(form, 'lines')).map((token) => ({ ...token, ...scope(form) }));
       const { imported, unchanged } = await send('POST', `/clusters/${cluster}/import-tokens`, { body: { tokens } });
       toast(`${count(imported, 'token')} imported, ${unchanged} unchanged`);
     },
@@ -68,7 +66,7 @@ export const askToEditToken = (path, token) =>
     body: changeableFields,
     confirm: 'Save',
     async run(/** @type {Form} */ form) {
-      await send('PATCH', `${path}/${encodeURIComponent(token.id)}`, { body: changes(form) });
+      await send('PATCH', `${path}/${encodeURIComponent(token.id)}`, { body: changes(form, token) });
       toast(`${token.name} is saved`);
     },
   });
@@ -121,9 +119,12 @@ const changeableFields = (form) => html`
   ${field(form, '/bytes_per_second', 'Bytes a second', { hint: 'Optional. A limit at each gateway, such as 10MiB' })}
 `;
 
-/** @param {Form} form */
-const changes = (form) => ({
-  attributes: attributes(lines(form, '/attributes')),
+/**
+ * @param {Form} form
+ * @param {Token} [token]
+ */
+const changes = (form, token) => ({
+  attributes: readAttributes(lines(form, '/attributes'), token?.attributes),
   bytes_per_second: form.text('/bytes_per_second') ?? 'unlimited',
 });
 
@@ -136,16 +137,3 @@ const lines = (form, pointer) =>
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line && !line.startsWith('#'));
-
-/** @param {string[]} pairs */
-function attributes(pairs) {
-  const byName = new Map();
-  for (const pair of pairs) {
-    const [, name, value] = pair.match(/^(.+?)\s*=\s*(.*)$/) ?? [];
-    if (!name || byName.has(name)) {
-      throw new ApiError(422, { code: 'invalid', detail: `Attribute ${pair} (expected: name=value, each name once)` });
-    }
-    byName.set(name, value);
-  }
-  return Object.fromEntries(byName);
-}

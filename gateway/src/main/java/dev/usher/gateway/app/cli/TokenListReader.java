@@ -1,0 +1,178 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.TypedText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Reads the file of `usher import tokens`: lines of `NAME DIGEST [ATTRIBUTE=VALUE...]`, or a table as spreadsheets
+/// save it. Mistakes never show a line, as it may have a token's value. *Confined to one thread.*
+final class TokenListReader {
+    private static final int LINE_CHARACTERS_MAX = 16_384;
+    private static final String NAME_COLUMN = "name";
+    private static final String DIGEST_COLUMN = "digest";
+    private static final String PAIRS_COLUMN = "attributes";
+    private static final List<String> PLAIN_COLUMNS = List.of(NAME_COLUMN, DIGEST_COLUMN);
+    private static final String EXPECTED = "a name, the 64 hex digits of a SHA-256, and any ATTRIBUTE=VALUE";
+    private static final Pattern DIGEST = Pattern.compile("(?i:sha256:)?\\p{XDigit}{64}");
+    private static final Pattern BLANK_OR_COMMENT = Pattern.compile("[\\h,;|\"]*|\"?#.*|sep=.?");
+    private static final Pattern WORDS = Pattern.compile("([^\\h,;|\"]+)\\h+(" + DIGEST + ")(?:\\h+#.*|[\\h,;]+(.*))?");
+    private static final List<Pattern> CELLS = List.of(cell(","), cell(";"), cell("\t"), cell("|"), cell(" "));
+
+    /// As attributes these would restrict nothing, or show a secret to every reader.
+    private static final Pattern NO_ATTRIBUTE = Pattern.compile(
+            "expir.*|valid_(until|to)|sources?|listeners?|bytes_per_second|value|(.*_)?(token(_value)?|secret|password|guid)|(api_?)?key");
+
+    record Entry(String name, String digest, Map<String, String> attributes) {}
+
+    private List<String> columns = PLAIN_COLUMNS;
+    private List<Pattern> cellPatterns = CELLS;
+    private int lineNumber;
+
+    private TokenListReader() {}
+
+    /// @throws IllegalArgumentException with the line and what was expected
+    static List<Entry> read(String text) {
+        return new TokenListReader().readAll(text.lines().toList());
+    }
+
+    private List<Entry> readAll(List<String> lines) {
+        var entries = new ArrayList<Entry>();
+        for (lineNumber = readHeader(lines) + 1; lineNumber <= lines.size(); lineNumber++) {
+            var line = lines.get(lineNumber - 1);
+            if (line.length() > LINE_CHARACTERS_MAX) {
+                throw mistake("", "at most " + LINE_CHARACTERS_MAX + " characters");
+            }
+            if (!isIgnored(line)) {
+                entries.add(readEntry(line));
+            }
+        }
+        return entries;
+    }
+
+    /// The number of the header's line, or 0. Titles may stand above it, but no token.
+    private int readHeader(List<String> lines) {
+        for (lineNumber = 1; lineNumber <= lines.size(); lineNumber++) {
+            var line = lines.get(lineNumber - 1);
+            if (isIgnored(line)) {
+                continue;
+            }
+            if (line.length() > LINE_CHARACTERS_MAX || DIGEST.matcher(line).find()) {
+                return 0;
+            }
+            for (var pattern : CELLS) {
+                var names = cells(line, pattern).stream()
+                        .map(TokenListReader::columnName)
+                        .toList();
+                if (names.containsAll(PLAIN_COLUMNS)) {
+                    columns = names;
+                    cellPatterns = List.of(pattern);
+                    names.forEach(this::checkColumn);
+                    return lineNumber;
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static boolean isIgnored(String line) {
+        return BLANK_OR_COMMENT.matcher(TypedText.strip(line)).matches();
+    }
+
+    /// `Tenant` and `TENANT` give `tenant`, while `orgId` keeps its case.
+    private static String columnName(String heading) {
+        return switch (TypedText.keyword(heading).replaceFirst("^token_", "")) {
+            case "name" -> NAME_COLUMN;
+            case "digest", "sha256", "sha_256", "hash" -> DIGEST_COLUMN;
+            case "attributes", "attribute", "" -> PAIRS_COLUMN;
+            default ->
+                (heading.matches(".*[a-z][A-Z].*") ? heading : heading.toLowerCase(Locale.ROOT)).replace(' ', '_');
+        };
+    }
+
+    private void checkColumn(String name) {
+        if (NO_ATTRIBUTE.matcher(TypedText.keyword(name)).matches()) {
+            throw mistake(
+                    ": column " + name,
+                    "only name, digest and attributes; give expiry, sources, listeners and limit by flags, and leave secrets out");
+        }
+        if (!NameSyntax.isValid(name) || (!name.equals(PAIRS_COLUMN) && Collections.frequency(columns, name) > 1)) {
+            throw mistake(": column " + name, "each heading once, of " + NameSyntax.EXPECTED);
+        }
+    }
+
+    private Entry readEntry(String line) {
+        var words = WORDS.matcher(TypedText.strip(line));
+        // Only a spreadsheet begins a cell with a quote.
+        if (cellPatterns.equals(CELLS) && words.matches() && !line.contains("\t\"")) {
+            var attributes = new LinkedHashMap<String, String>();
+            if (words.group(3) != null) {
+                addPairs(TypedAttributes.LINE, words.group(3), attributes);
+            }
+            return new Entry(words.group(1), words.group(2), attributes);
+        }
+        int name = columns.indexOf(NAME_COLUMN);
+        int digest = columns.indexOf(DIGEST_COLUMN);
+        for (var pattern : cellPatterns) {
+            var cells = cells(line, pattern);
+            if (cells.size() > Math.max(name, digest)
+                    && !cells.get(name).isEmpty()
+                    && DIGEST.matcher(cells.get(digest)).matches()) {
+                return new Entry(cells.get(name), cells.get(digest), attributesOf(cells));
+            }
+        }
+        throw mistake("", EXPECTED + "; or a table with the headings name and digest, and each row on one line");
+    }
+
+    private Map<String, String> attributesOf(List<String> cells) {
+        var attributes = new LinkedHashMap<String, String>();
+        for (int i = 0; i < cells.size(); i++) {
+            var column = i < columns.size() ? columns.get(i) : PAIRS_COLUMN;
+            var cell = cells.get(i);
+            if (column.equals(PAIRS_COLUMN) || cell.startsWith(column + "=")) {
+                addPairs(TypedAttributes.CELL, cell, attributes);
+            } else if (!PLAIN_COLUMNS.contains(column) && !cell.isEmpty() && attributes.put(column, cell) != null) {
+                throw mistake(": attribute " + column, "each name once");
+            }
+        }
+        return attributes;
+    }
+
+    private void addPairs(TypedAttributes form, String text, Map<String, String> attributes) {
+        if (!text.isEmpty() && !form.read(text, attributes)) {
+            throw mistake(
+                    ": attributes",
+                    "NAME=VALUE, each name once and a value with spaces in quotes; or a header such as name,digest,tenant");
+        }
+    }
+
+    /// One cell of RFC 4180 and the delimiter after it.
+    private static Pattern cell(String delimiter) {
+        return Pattern.compile("[ \uFEFF]*+(?:\"(?<quoted>(?:[^\"]|\"\")*+)\" *?|(?!\")(?<plain>[^%1$s]*+))(?:[%1$s]|$)"
+                .formatted(delimiter));
+    }
+
+    /// Empty if a quote is not closed.
+    private static List<String> cells(String line, Pattern cell) {
+        var cells = new ArrayList<String>();
+        for (var next = cell.matcher(line);
+                next.regionStart() < line.length();
+                next.region(next.end(), line.length())) {
+            if (!next.lookingAt()) {
+                return List.of();
+            }
+            var quoted = next.group("quoted");
+            cells.add(TypedText.strip(quoted == null ? next.group("plain") : quoted.replace("\"\"", "\"")));
+        }
+        return cells;
+    }
+
+    private IllegalArgumentException mistake(String place, String expected) {
+        return new IllegalArgumentException("--file: line " + lineNumber + place + " (expected: " + expected + ")");
+    }
+}
