@@ -24,13 +24,16 @@ final class DirectorServiceFlags {
     @Option(names = "--to-tls", description = "Connects to the Directors with TLS.")
     private boolean usesTls;
 
-    @Option(names = "--to-ca", paramLabel = "FILE", description = "The same, and trusts only this authority.")
+    @Option(
+            names = "--to-ca",
+            paramLabel = "FILE",
+            description = "Connects to the Directors with TLS, and trusts only this authority.")
     private @Nullable Path authority;
 
     @Option(
             names = "--to-server-name",
             paramLabel = "NAME",
-            description = "The same, and expects this name in the Directors' certificates.")
+            description = "Connects to the Directors with TLS, and expects this name in their certificates.")
     private @Nullable String serverName;
 
     @Option(

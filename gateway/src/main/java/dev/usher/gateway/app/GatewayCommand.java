@@ -45,7 +45,10 @@ import picocli.CommandLine.Parameters;
         })
 final class GatewayCommand extends BaseCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The configuration, as in config/gateway.yaml.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The configuration, as in config/gateway.yaml. It replaces all flags but --takeover.")
     private @Nullable Path givenFile;
 
     @Mixin
@@ -53,7 +56,7 @@ final class GatewayCommand extends BaseCommand {
 
     @Option(
             names = "--takeover",
-            description = "Replaces the gateway that runs with the same name and data_dir, if there is one: gets its"
+            description = "With FILE: replaces any gateway that runs with the same name and data_dir: gets its"
                     + " listening sockets, and lets it finish its requests. If this start fails, that one goes on.")
     private boolean takeover;
 
@@ -64,6 +67,11 @@ final class GatewayCommand extends BaseCommand {
                 && typed.matchedOptions().stream().anyMatch(GatewayCommand::replacesFile)
                 && !isFile(givenFile)) {
             var word = typed.matchedPositional(0).originalStringValues().getFirst();
+            if (flags.spool.folder != null
+                    && typed.originalArgs().indexOf(word)
+                            == typed.originalArgs().indexOf("--spool") + 2) {
+                throw wrongUsage(word + ": unexpected argument (expected: " + SpoolFlags.EXPECTED + ")");
+            }
             throw wrongUsage(CommandErrors.describeStray(word, spec, typed.originalArgs()));
         }
         for (var option : typed.matchedOptions()) {
@@ -99,7 +107,7 @@ final class GatewayCommand extends BaseCommand {
             out().flush();
             return 0;
         }
-        try (var _ = flags.spool == null ? null : lock(flags.spool);
+        try (var _ = flags.spool.folder == null ? null : lock(flags.spool.folder);
                 var folder = TemporaryFolder.create("usher-")) {
             return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
         } catch (ConfigException problem) {

@@ -54,6 +54,7 @@ final class GatewayFlags {
             Map.entry("services.health", "--health-port"),
             Map.entry("discover", "--discover"),
             Map.entry("timeouts.response", "--response-timeout"),
+            Map.entry("spool.size", "--spool-size"),
             Map.entry("data_dir", "--spool"));
 
     enum DirectorProtocol {
@@ -64,7 +65,7 @@ final class GatewayFlags {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "Without FILE: where to accept traffic, as HOST:PORT, :PORT or PORT.")
+            description = "Where to accept traffic, as HOST:PORT, :PORT or PORT.")
     private @Nullable String listen;
 
     @Option(
@@ -72,7 +73,7 @@ final class GatewayFlags {
             preprocessor = TypedArguments.CommaList.class,
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Without FILE: the Directors, 1 to " + PoolKeys.SIZE_MAX
+            description = "The Directors, 1 to " + PoolKeys.SIZE_MAX
                     + "; also as http:// or https:// URLs, whose path is put before that of each request.")
     private List<String> directors = new ArrayList<>();
 
@@ -86,8 +87,8 @@ final class GatewayFlags {
     @Option(
             names = "--protocol",
             paramLabel = "PROTOCOL",
-            description = "http (default) or grpc, which are the same; tcp; syslog by TCP; udp; or flow for NetFlow,"
-                    + " IPFIX and sFlow.")
+            description = "What senders speak: http (default) or grpc, which are the same; tcp; syslog by TCP;"
+                    + " udp; or flow for NetFlow, IPFIX and sFlow.")
     private ListenerKind protocol = ListenerKind.HTTP;
 
     @Option(
@@ -118,7 +119,7 @@ final class GatewayFlags {
             description = "The listener's certificate, in PEM.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "The certificate's private key.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of --tls-certificate.")
     private @Nullable Path key;
 
     @Option(
@@ -139,29 +140,28 @@ final class GatewayFlags {
     @Option(
             names = "--health-check",
             paramLabel = "KIND",
-            description = "tcp (default), http, grpc, or none for collectors with only UDP.")
+            description = "How Directors are checked: tcp (default), http, grpc, or none for collectors with only UDP.")
     private @Nullable String healthCheck;
 
-    @Option(names = "--health-path", paramLabel = "PATH", description = "Checks by an HTTP request for this path.")
+    @Option(
+            names = "--health-path",
+            paramLabel = "PATH",
+            description = "Checks Directors by an HTTP request for this path.")
     private @Nullable String healthPath;
 
     @Option(
             names = "--health-port",
             paramLabel = "PORT",
-            description = "The TCP port that is checked. Default: that of --to.")
+            description = "The TCP port at which Directors are checked. Default: that of --to.")
     private @Nullable Integer healthPort;
 
-    @Option(
-            names = "--spool",
-            paramLabel = "DIR",
-            description = "With syslog, udp or flow: keeps up to 1GiB in this folder while no Director takes it.")
-    @Nullable
-    Path spool;
+    @Mixin
+    SpoolFlags spool = new SpoolFlags();
 
     @Option(
             names = "--response-timeout",
             paramLabel = "TIME",
-            description = "With http or grpc: how long a Director may take to begin its response. Default: 60s.")
+            description = "How long a Director may take to begin an HTTP or gRPC response. Default: 60s.")
     private @Nullable Duration responseTimeout;
 
     @Option(
@@ -170,7 +170,7 @@ final class GatewayFlags {
             description = "Serves the console, /metrics and /readyz. Default: 127.0.0.1:8480.")
     private @Nullable String admin;
 
-    @Option(names = "--print", description = "Prints the file that these flags stand for, and starts nothing.")
+    @Option(names = "--print", description = "Prints the file that the other flags stand for, and starts nothing.")
     boolean print;
 
     /// The equivalent file, whose paths are absolute. No load balancer watches `/readyz`, so Ctrl-C does not wait.
@@ -182,10 +182,10 @@ final class GatewayFlags {
                 "version",
                 1,
                 "gateway",
-                withoutNulls(
-                        JsonObject.of("data_dir", absolute(spool), "shutdown", JsonObject.of("ready_delay", "0s"))),
+                withoutNulls(JsonObject.of(
+                        "data_dir", absolute(spool.folder), "shutdown", JsonObject.of("ready_delay", "0s"))),
                 "admin",
-                admin == null ? null : JsonObject.of("address", admin),
+                admin == null ? null : JsonObject.of("address", admin.replaceFirst("^\\d+$", "127.0.0.1:$0")),
                 "listeners",
                 List.of(listener()),
                 "clusters",
@@ -213,7 +213,7 @@ final class GatewayFlags {
 
     /// What the log says of these flags at the start.
     List<String> notes() {
-        var notes = new ArrayList<String>();
+        var notes = new ArrayList<>(spool.notes());
         if (sendsDatagrams() && healthPort == null && healthCheck == null && healthPath == null) {
             notes.add("health checks connect by TCP; for Directors with only UDP, give --health-check none");
         }
@@ -260,7 +260,8 @@ final class GatewayFlags {
         if (discover != null && !directors.isEmpty()) {
             throw new IllegalArgumentException("--discover: " + discover + " with --to (expected: only one of them)");
         }
-        if (spool != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
+        spool.check();
+        if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
         }
@@ -322,8 +323,8 @@ final class GatewayFlags {
         if (directorProtocol == DirectorProtocol.TCP) {
             listener.put("director_protocol", "tcp");
         }
-        if (spool != null) {
-            listener.put("spool", JsonObject.of("size", "1GiB"));
+        if (spool.folder != null) {
+            listener.put("spool", spool.settings());
         }
         if (responseTimeout != null) {
             listener.put("timeouts", JsonObject.of("response", DurationAndSizeFormat.format(responseTimeout)));

@@ -125,6 +125,7 @@ public final class Usher extends BaseCommand.Group {
                 .map(verb -> Stream.of(verb))
                 .orElseGet(() -> Stream.concat(all.stream(), Stream.of(help())))
                 .forEach(commandLine::addSubcommand);
+        FlagGroups.register(commandLine);
         TypedArguments.register(commandLine, context.environment());
         return commandLine
                 .setOut(terminal.out())

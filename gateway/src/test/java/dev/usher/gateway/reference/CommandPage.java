@@ -5,11 +5,9 @@ import static dev.usher.gateway.reference.MarkdownPage.codes;
 import static dev.usher.gateway.reference.MarkdownPage.link;
 import static dev.usher.gateway.reference.MarkdownPage.sentence;
 
-import dev.usher.gateway.app.cli.ApiCommand;
-import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.app.FlagGroups;
 import dev.usher.gateway.upgrade.surface.CommandSurface;
 import dev.usher.gateway.upgrade.surface.SurfaceList;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -44,7 +42,7 @@ record CommandPage(SurfaceList results, PageNotes notes) {
                 commands.stream()
                         .filter(command -> command.name().equals("get"))
                         .flatMap(command -> command.options().stream())
-                        .filter(CommandPage::isShared));
+                        .filter(FlagGroups::isShared));
         page.heading(2, "Commands");
         page.table(
                 List.of("Command", "What it does"),
@@ -61,10 +59,10 @@ record CommandPage(SurfaceList results, PageNotes notes) {
         page.heading(3, code(command.qualifiedName()));
         page.paragraph(sentences(command.usageMessage().description()));
         page.paragraph("```\n" + synopsis(command) + "\n```");
-        var own = command.options().stream().filter(option -> !option.hidden() && !isShared(option));
+        var own = command.options().stream().filter(option -> !option.hidden() && !FlagGroups.isShared(option));
         addArguments(page, Stream.concat(command.positionalParameters().stream(), own));
         var shared = command.options().stream()
-                .filter(option -> isShared(option) && !option.usageHelp() && !option.versionHelp())
+                .filter(option -> FlagGroups.isShared(option) && !option.usageHelp() && !option.versionHelp())
                 .map(OptionSpec::longestName)
                 .sorted()
                 .toList();
@@ -91,13 +89,6 @@ record CommandPage(SurfaceList results, PageNotes notes) {
                         subject.startsWith(command.qualifiedName() + " ") && subject.matches(".* \\$\\.\\w+"))
                 .forEach(subject -> fields.add(subject.substring(subject.lastIndexOf('.') + 1)));
         return command.subcommands().isEmpty() ? List.copyOf(fields) : List.of();
-    }
-
-    private static boolean isShared(OptionSpec option) {
-        return option.usageHelp()
-                || option.versionHelp()
-                || (option.userObject() instanceof Field field
-                        && List.of(ApiCommand.class, OutputCommand.class).contains(field.getDeclaringClass()));
     }
 
     private static String synopsis(CommandSpec command) {

@@ -58,7 +58,10 @@ public final class CommandErrors {
             var nearest = ConfigMistakeWording.nearest(word, known);
             message = !flag && known.isEmpty()
                     ? describeStray(command.getUnmatchedArguments().getFirst(), command.getCommandSpec(), words)
-                    : word + (flag ? ": unknown flag" : ": unknown command");
+                    : word
+                            + (flag
+                                    ? ": unknown flag" + parameterInPlaceOf(word, command.getCommandSpec())
+                                    : ": unknown command");
             hint = nearest == null ? "" : "Did you mean " + nearest + "? ";
         }
         command.getErr().println(escapeLine(message));
@@ -97,13 +100,38 @@ public final class CommandErrors {
         var flagAndValue = words.get(start).split("=", 2);
         var option = command.optionsMap().get(flagAndValue[0]);
         if (option == null || !(option.preprocessor() instanceof TypedArguments.CommaList)) {
-            return withoutSecret(stray.replaceFirst("=.*", "")) + ": unexpected argument";
+            var shown = withoutSecret(stray.replaceFirst("=.*", ""));
+            boolean setsSwitch =
+                    option != null && option.arity().max() == 0 && stray.matches("(?i)true|false|yes|no|on|off");
+            return shown + ": unexpected argument"
+                    + (setsSwitch
+                            ? " (expected: " + flagAndValue[0] + " alone or not at all, as a switch takes no value)"
+                            : missingFlagFor(shown, command));
         }
         var values = Stream.concat(Stream.of(flagAndValue).skip(1), words.subList(start + 1, end).stream())
                 .map(value -> withoutSecret(value.replaceAll("^,|,$", "")))
                 .filter(value -> !value.isEmpty());
         return withoutSecret(stray) + ": unexpected argument (expected: a comma between values, as in "
                 + flagAndValue[0] + " " + values.collect(Collectors.joining(",")) + ")";
+    }
+
+    /// Advice for a flag that is named like a parameter of the command; else empty.
+    private static String parameterInPlaceOf(String flag, CommandSpec command) {
+        var label = flag.replaceFirst("^-+", "").replaceFirst("^(c|f|config([.-]file)?)$", "file");
+        return command.positionalParameters().stream()
+                .map(ArgSpec::paramLabel)
+                .filter(label::equalsIgnoreCase)
+                .findFirst()
+                .map(parameter -> " (expected: " + parameter + " without a flag)")
+                .orElse("");
+    }
+
+    /// Advice for a stray word if exactly one required flag is missing; else empty.
+    private static String missingFlagFor(String stray, CommandSpec command) {
+        var missing = command.options().stream()
+                .filter(flag -> flag.required() && flag.originalStringValues().isEmpty())
+                .toList();
+        return missing.size() == 1 ? " (expected: " + missing.getFirst().longestName() + " " + stray + ")" : "";
     }
 
     /// A URL may have a password or a key.

@@ -39,7 +39,9 @@ final class DrainCommand extends ApiCommand {
             description = "Requests still in flight after this time are cut. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 
-    @Option(names = "--force", description = "Even when fewer than a majority of the cluster's Directors remain.")
+    @Option(
+            names = "--force",
+            description = "Drains even when fewer than a majority of the cluster's Directors remain.")
     private boolean force;
 
     @Option(names = "--wait", description = "Returns when this gateway has no request in flight. " + OTHER_GATEWAYS)

@@ -38,13 +38,13 @@ final class ExplainCommand extends ApiCommand {
             description = "From the header X-Request-Id, or the access log.")
     private String requestId = "";
 
-    @Option(names = "--live", description = "Those in flight: requests, streams, connections and UDP sessions.")
+    @Option(names = "--live", description = "Shows the requests, streams, connections and UDP sessions in flight.")
     private boolean live;
 
-    @Option(names = "--recent", description = "Those in flight and those that have ended lately.")
+    @Option(names = "--recent", description = "Shows what is in flight or has ended lately.")
     private boolean recent;
 
-    @Option(names = "--refused", description = "Those that were refused or cut lately.")
+    @Option(names = "--refused", description = "Shows what was refused or cut lately.")
     private boolean refused;
 
     @Option(names = "--source", paramLabel = "IP", description = "The client's address.")
@@ -53,7 +53,7 @@ final class ExplainCommand extends ApiCommand {
     @Option(
             names = "--listener",
             paramLabel = "NAME",
-            description = "Needed for a hypothetical one if there are several.")
+            description = "The listener; a hypothetical request needs it if there are several.")
     private String listener = "";
 
     @Option(names = "--token", paramLabel = "ID", description = "A token's id or name, never its value.")
@@ -62,19 +62,22 @@ final class ExplainCommand extends ApiCommand {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "The host of a hypothetical one, or its TLS server name.")
+            description = "The host of a hypothetical request, or its TLS server name.")
     private String host = "";
 
-    @Option(names = "--method", paramLabel = "METHOD", description = "Its method. Default: POST.")
+    @Option(
+            names = "--method",
+            paramLabel = "METHOD",
+            description = "The method of a hypothetical request. Default: POST.")
     private String method = "";
 
-    @Option(names = "--path", paramLabel = "PATH", description = "Its path. Default: /.")
+    @Option(names = "--path", paramLabel = "PATH", description = "The path of a hypothetical request. Default: /.")
     private String path = "";
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "'NAME: VALUE'",
-            description = "One of its headers; may be repeated.")
+            description = "A header of a hypothetical request; may be repeated.")
     private List<String> headers = new ArrayList<>();
 
     @Option(
@@ -83,7 +86,10 @@ final class ExplainCommand extends ApiCommand {
             description = "Tells which Director gets this trace. Defaults: --source 127.0.0.1 --path /v1/traces.")
     private String traceId = "";
 
-    @Option(names = "--limit", paramLabel = "COUNT", description = "How many of the newest. Default: 5.")
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description = "How many of the newest requests to show. Default: 5.")
     private int limit = 5;
 
     @Override

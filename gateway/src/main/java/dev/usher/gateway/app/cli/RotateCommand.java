@@ -31,7 +31,7 @@ final class RotateCommand {
                 names = "--cluster",
                 paramLabel = "CLUSTER",
                 converter = NameConverter.class,
-                description = "Its cluster, if several have the name.")
+                description = "The token's cluster, if several have the name.")
         private String cluster = "";
 
         @Option(
@@ -44,7 +44,8 @@ final class RotateCommand {
                 names = "--expires",
                 paramLabel = "TIME",
                 converter = AccessTokenCommands.ValidityConverter.class,
-                description = "1_month, 3_months, 1_year or unlimited. Default: as the old token.")
+                description = "How long the new token is valid: 1_month, 3_months, 1_year or unlimited."
+                        + " Default: as the old token.")
         private AccessTokenRequestBody.@Nullable Validity expires;
 
         @Override

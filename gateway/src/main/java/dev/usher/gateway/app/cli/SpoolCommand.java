@@ -86,6 +86,14 @@ public final class SpoolCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() throws IOException {
+            if (Path.of("-").equals(to)) {
+                to = null;
+            }
+            if (to != null && to.toString().matches("(\\w+:/)?([^/:]+|\\[.*]):\\d{3,5}")) {
+                throw wrongUsage(
+                        "--to: " + to
+                                + " (expected: a file, as an export is not sent anywhere; begin with ./ for a file of this name)");
+            }
             if (to == null
                     && framing != SpoolExport.Framing.JSON
                     && context().terminal().console() != null) {

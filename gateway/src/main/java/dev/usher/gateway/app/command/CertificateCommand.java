@@ -100,7 +100,10 @@ public final class CertificateCommand extends BaseCommand.Group {
             name = "server",
             description = "Writes NAME.crt and NAME.key for a gateway's listeners, admin and control; ca.key signs.")
     static final class ForServer extends WritingCommand {
-        @Parameters(paramLabel = "NAME", converter = OutputCommand.NameConverter.class, description = "Of the files.")
+        @Parameters(
+                paramLabel = "NAME",
+                converter = OutputCommand.NameConverter.class,
+                description = "The name of the two files.")
         private String name = "";
 
         @Option(

@@ -76,7 +76,10 @@ public final class StoreExportCommand extends BaseCommand.Group {
         @Parameters(index = "0", paramLabel = "FROM", description = "The gateway's configuration with SQLite.")
         private Path from = Path.of("");
 
-        @Parameters(index = "1", paramLabel = "TO", description = "One with PostgreSQL and the same secret key.")
+        @Parameters(
+                index = "1",
+                paramLabel = "TO",
+                description = "A configuration with PostgreSQL and the same secret key.")
         private Path to = Path.of("");
 
         @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /// `usher token …`: creates, lists and revokes access tokens.
 @Command(
@@ -53,17 +54,23 @@ public final class TokenCommand extends BaseCommand.Group {
                 names = "--expires",
                 paramLabel = "TIME",
                 converter = AccessTokenCommands.ValidityConverter.class,
-                description =
-                        "1_month, 3_months (default), 1_year or unlimited. Not with --api, whose token never expires.")
+                description = "How long the token is valid: 1_month, 3_months (default), 1_year or unlimited."
+                        + " Not with --api, whose token never expires.")
         private Validity expires = Validity.THREE_MONTHS;
 
         @Option(
                 names = "--name",
-                required = true,
                 paramLabel = "NAME",
                 converter = NameConverter.class,
-                description = "Its name, unique in its cluster.")
-        private String name = "";
+                description = "Another way to give NAME.")
+        private String nameByFlag = "";
+
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                converter = NameConverter.class,
+                description = "The token's name, unique in its cluster.")
+        private String nameByPosition = "";
 
         @Option(
                 names = "--api",
@@ -82,6 +89,7 @@ public final class TokenCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() {
+            var name = name();
             var given = spec.commandLine().getParseResult();
             if (given.hasMatchedOption(email == null ? "--permission" : "--expires")) {
                 throw wrongUsage(
@@ -117,6 +125,16 @@ public final class TokenCommand extends BaseCommand.Group {
             var end = expiry == null ? expires : Instant.ofEpochMilli(expiry).truncatedTo(ChronoUnit.SECONDS);
             out().printf(template, value.reveal(), name, value.digest(), end, Json.encode(email), permissions);
             return 0;
+        }
+
+        private String name() {
+            if (nameByFlag.isEmpty() == nameByPosition.isEmpty()) {
+                throw wrongUsage(
+                        nameByFlag.isEmpty()
+                                ? "NAME: missing (expected: the token's name, as in usher token new agents)"
+                                : "NAME: " + nameByPosition + " with --name (expected: only one of them)");
+            }
+            return nameByFlag.isEmpty() ? nameByPosition : nameByFlag;
         }
     }
 }

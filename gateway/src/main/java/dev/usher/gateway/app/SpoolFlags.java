@@ -1,0 +1,59 @@
+package dev.usher.gateway.app;
+
+import dev.usher.foundation.configreader.TypedText;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The flags of `usher gateway` that give its listener a spool.
+final class SpoolFlags {
+    static final String EXPECTED = "a folder and a size as --spool DIR --spool-size 10GiB";
+
+    private static final Pattern SETTING = Pattern.compile(
+            "(?i)(.*[:,= ])?\\d[\\d.,]* ?([kmgt]i?b?|b|%|s|min|h|hours?|d|days?)|\\d+|true|false|on|off|yes|no|none");
+
+    @Option(
+            names = "--spool",
+            paramLabel = "DIR",
+            description =
+                    "With --protocol syslog, udp or flow: keeps messages in this folder while no Director takes them.")
+    @Nullable
+    Path folder;
+
+    @Option(
+            names = "--spool-size",
+            paramLabel = "SIZE",
+            description = "How much disk space the spool may take. Default: 1GiB.")
+    private @Nullable String size;
+
+    /// Whether a word was more likely meant as a size, a time or a switch than as a folder.
+    private static boolean looksLikeSetting(Path word) {
+        return SETTING.matcher(TypedText.strip(word.toString())).matches();
+    }
+
+    /// A folder that exists may hold messages, so it is used whatever its name.
+    void check() {
+        if (folder == null && size != null) {
+            throw new IllegalArgumentException("--spool-size: " + size + " (expected: together with --spool DIR)");
+        }
+        if (folder != null && looksLikeSetting(folder) && !Files.isDirectory(folder)) {
+            throw new IllegalArgumentException("--spool: " + folder + " (expected: " + EXPECTED
+                    + "; if this is the folder's name, create it first)");
+        }
+    }
+
+    List<String> notes() {
+        return folder != null && size == null && looksLikeSetting(folder)
+                ? List.of("--spool " + folder + " names a folder; the spool holds 1GiB unless you give --spool-size")
+                : List.of();
+    }
+
+    JsonObject settings() {
+        return JsonObject.of("size", Objects.requireNonNullElse(size, "1GiB"));
+    }
+}
