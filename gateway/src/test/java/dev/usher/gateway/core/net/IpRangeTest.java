@@ -65,7 +65,7 @@ class IpRangeTest {
                 "2001:db8::/129 | prefix length is 129, expected 0..128",
                 "10.0.0.9-10.0.0.1 | the range runs from 10.0.0.9 down to 10.0.0.1, expected the lower one first",
                 "10.0.0.1-2001:db8::1 | a range from one IP version to the other, expected two addresses of one version",
-                "10.0.0.1-5 | 1 octet, expected four, as in 192.0.2.1",
+                "10.0.0.1-5 | 1 octet, expected four at each end, as in 192.0.2.10-192.0.2.20",
                 "10.0.0.1- | an address is missing, expected an IP address, a range start-end or a CIDR block",
                 "/8 | an address is missing, expected an IP address, a range start-end or a CIDR block",
                 "10.0.0.1-10.0.0.8/29 | a range and a prefix length at once, expected an IP address, a range start-end or "
