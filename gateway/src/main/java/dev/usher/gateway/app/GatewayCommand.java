@@ -183,8 +183,17 @@ final class GatewayCommand extends BaseCommand {
     /// @return false, at once, if no other gateway serves
     private boolean warmUp(GatewayConfiguration configuration, Runnable afterStop) throws IOException {
         var settings = configuration.gateway();
-        var serving = new ServingGateway(takeover ? CommandSocket.pathOf(settings) : null, warmUpPeer());
+        var peer = warmUpPeer();
+        var serving = new ServingGateway(
+                takeover ? CommandSocket.pathOf(settings) : null, peer == null ? null : new WarmUpPeer(peer));
         if (!serving.exists()) {
+            if (peer != null) {
+                System.getLogger(GatewayCommand.class.getName())
+                        .log(
+                                System.Logger.Level.INFO,
+                                "no warm-up, as USHER_WARM_UP_PEER ({0}) is not the admin address of a ready gateway",
+                                peer);
+            }
             return false;
         }
         var ticker = context().ticker();

@@ -1,34 +1,25 @@
 package dev.usher.gateway.app;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The other gateway that serves the traffic while this process starts. *Immutable.*
+/// The other gateway that serves the traffic while this process starts. *Confined to one thread.*
 ///
 /// @param predecessor the command socket of the process that this one replaces; null without a takeover
-/// @param peer an address that accepts connections while another gateway is ready; null for none
-record ServingGateway(@Nullable Path predecessor, @Nullable HostAndPort peer) {
+/// @param peer null for none
+record ServingGateway(@Nullable Path predecessor, @Nullable WarmUpPeer peer) {
 
-    private static final int CONNECT_MILLIS = 500;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     boolean exists() {
-        return (predecessor != null && runs(predecessor)) || (peer != null && acceptsSoon(peer));
+        return (predecessor != null && runs(predecessor)) || (peer != null && peer.isReady());
     }
 
     /// Empty if there is no predecessor that answers, or if this process cannot see it.
@@ -68,29 +59,6 @@ record ServingGateway(@Nullable Path predecessor, @Nullable HostAndPort peer) {
             return new CommandSocketClient(commandSocket).exists();
         } catch (IOException _) {
             // The takeover meets the same problem, and reports it.
-            return false;
-        }
-    }
-
-    /// The look-up of a name has no time limit of its own, and must not hold up a start while DNS is away.
-    private static boolean acceptsSoon(HostAndPort address) {
-        var check = new FutureTask<>(() -> accepts(address));
-        Thread.ofPlatform().daemon().name("warm-up-peer").start(check);
-        try {
-            return check.get(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException _) {
-            return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static boolean accepts(HostAndPort address) {
-        try (var socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            return true;
-        } catch (IOException _) {
             return false;
         }
     }

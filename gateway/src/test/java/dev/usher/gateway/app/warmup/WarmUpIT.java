@@ -8,9 +8,8 @@ import dev.usher.gateway.core.config.process.LogSettings;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.StubPeerGateway;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,12 +33,11 @@ class WarmUpIT {
     @TempDir
     private Path folder;
 
-    /// Stands for the other gateways. The kernel accepts its connections.
-    private ServerSocket peer;
+    private StubPeerGateway peer;
 
     @BeforeEach
     void openPeer() throws IOException {
-        peer = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress());
+        peer = new StubPeerGateway(ServerSocketFactory.getDefault());
     }
 
     @AfterEach
@@ -83,12 +82,14 @@ class WarmUpIT {
 
     @Test
     @Tag("full")
-    void withoutAnotherGatewayNothingIsWarmed() throws IOException {
-        peer.close();
+    void withoutAnotherGatewayNothingIsWarmed() {
+        peer.answerWith("");
 
         try (var gateway = start(folder, "").awaitReady()) {
             awaitStartLine(gateway);
-            assertThat(gateway.process().output()).doesNotContain("warming up", "warmed up");
+            assertThat(gateway.process().output())
+                    .contains("no warm-up, as USHER_WARM_UP_PEER (127.0.0.1:")
+                    .doesNotContain("warming up", "warmed up");
         }
     }
 
@@ -206,7 +207,7 @@ class WarmUpIT {
                         "USHER_WARM_UP",
                         "true",
                         "USHER_WARM_UP_PEER",
-                        "127.0.0.1:" + peer.getLocalPort(),
+                        "127.0.0.1:" + peer.port(),
                         "_JAVA_OPTIONS",
                         flags));
     }
