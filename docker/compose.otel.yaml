@@ -2,7 +2,7 @@
 # The cluster is created once, so run `docker compose down --volumes` when you change between the two.
 
 x-collector: &collector
-  image: docker.io/otel/opentelemetry-collector-contrib:0.133.0
+  image: docker.io/otel/opentelemetry-collector-contrib:0.159.0
   pull_policy: missing
   command: [--config=/etc/collector.yaml]
   volumes: ["./compose/collector.yaml:/etc/collector.yaml:ro,z"]

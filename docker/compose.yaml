@@ -125,7 +125,7 @@ services:
     volumes: ["./compose/setup:/setup:ro,z", "operator-secrets:/secrets/operator:ro"]
 
   prometheus:
-    image: docker.io/prom/prometheus:v3.5.0
+    image: docker.io/prom/prometheus:v3.13.2
     restart: unless-stopped
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus]
     ports: ["127.0.0.1:9090:9090"]
@@ -137,7 +137,7 @@ services:
       create-cluster: {condition: service_completed_successfully}
 
   grafana:
-    image: docker.io/grafana/grafana:12.1.0
+    image: docker.io/grafana/grafana:13.2.0
     restart: unless-stopped
     environment: # Everybody may look, and there is no administrator with a known password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

@@ -4,8 +4,8 @@ receivers:
     protocols:
       grpc: {endpoint: "0.0.0.0:4317"}
       http: {endpoint: "0.0.0.0:4318"}
-  tcplog: {listen_address: "0.0.0.0:5514"}
-  udplog: {listen_address: "0.0.0.0:5514"}
+  tcp_log: {listen_address: "0.0.0.0:5514"}
+  udp_log: {listen_address: "0.0.0.0:5514"}
 exporters:
   debug: {}
 extensions:
@@ -13,6 +13,6 @@ extensions:
 service:
   extensions: [health_check]
   pipelines:
-    logs: {receivers: [otlp, tcplog, udplog], exporters: [debug]}
+    logs: {receivers: [otlp, tcp_log, udp_log], exporters: [debug]}
     metrics: {receivers: [otlp], exporters: [debug]}
     traces: {receivers: [otlp], exporters: [debug]}

@@ -23,7 +23,7 @@ gateway:
   nodeSelector: {}
   tolerations: []
   # The gateways' configuration file. The chart adds their names, their store, and the addresses admin, control and metrics.
-  # Each listener becomes a port of a Service, so its name may have at most 15 characters.
+  # Each listener becomes a port of a Service. Where Kubernetes does not allow its name, the port gets another.
   config:
     gateway:
       event_loops: 2
@@ -74,7 +74,7 @@ directors:
   enabled: true
   # A stored cluster can grow later with `usher grow`, but not shrink.
   replicas: 3
-  image: otel/opentelemetry-collector-contrib:0.128.0
+  image: otel/opentelemetry-collector-contrib:0.159.0
   args: [--config=/etc/director/collector.yaml]
   health: {port: 13133, path: /}
   resources:
@@ -85,6 +85,7 @@ directors:
   nodeSelector: {}
   tolerations: []
   # The files in /etc/director. This OpenTelemetry Collector only logs what it gets: put your own exporters here.
+  # tcplog and udplog are aliases of tcp_log and udp_log, which older images do not know.
   files:
     collector.yaml: |
       extensions:
