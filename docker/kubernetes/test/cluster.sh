@@ -6,7 +6,11 @@ client_address=10.99.0.2
 export KUBECONFIG=$work/kubeconfig KUBECACHEDIR=$work/cache HOME=$work
 unset http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 
-fail() { echo "$*" >&2 && exit 1; }
+pass() { echo "passed: $*"; }
+fail() { echo "FAILED: $*" >&2 && exit 1; }
+
+# says PATTERN COMMAND...
+says() { [[ $("${@:2}" 2>&1 || true) == *$1* ]] || fail "${*:2}: other output (expected: $1)"; }
 
 start() { "$@" >"$work/${1##*/}.log" 2>&1 & }
 
@@ -23,7 +27,6 @@ await() {
 create_network() {
   mount -t tmpfs none /run
   hostname node
-  ip link set lo up
   ip netns add client
   ip link add eth0 type veth peer name eth0 netns client
   ip address add "$node_address/24" dev eth0
@@ -36,7 +39,6 @@ create_network() {
 
 start_api_server() {
   local token
-  create_network
   token=$(openssl rand -hex 16)
   echo "$token,admin,admin,system:masters" >tokens.csv
   openssl genrsa -out accounts.key 2048 2>/dev/null
@@ -44,7 +46,7 @@ start_api_server() {
   start kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir api --token-auth-file tokens.csv \
     --service-account-key-file accounts.key --service-account-signing-key-file accounts.key \
     --service-account-issuer https://kubernetes --service-cluster-ip-range 10.96.0.0/24 \
-    --kubelet-preferred-address-types InternalIP
+    --bind-address 127.0.0.1 --advertise-address "$node_address" --kubelet-preferred-address-types InternalIP
   {
     kubectl config set-cluster test --server https://127.0.0.1:6443 --insecure-skip-tls-verify
     kubectl config set-credentials admin --token "$token"

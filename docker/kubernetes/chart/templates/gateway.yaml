@@ -2,6 +2,7 @@
 {{- $file := include "usher.gatewayFile" . }}
 {{- $config := fromYaml $file }}
 {{- $own := pick $config "admin" "control" "metrics" }}
+{{- $admin := include "usher.port" $config.admin }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -42,13 +43,10 @@ spec:
               value: $(POD_NAME).{{ include "usher.gatewayDomain" . }}
             # A new pod warms up for as long as another one is ready.
             - name: USHER_WARM_UP_PEER
-              value: gateway-ready.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:{{ include "usher.port" $config.admin }}
+              value: gateway-ready.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:{{ $admin }}
           ports:
-            {{- range $config.listeners }}
-            - {name: {{ quote .name }}, containerPort: {{ include "usher.port" . }}, protocol: {{ include "usher.protocol" . }} }
-            {{- end }}
-            {{- range $name, $section := $own }}
-            - {name: {{ $name }}, containerPort: {{ include "usher.port" $section }} }
+            {{- range include "usher.podPorts" . | fromJsonArray }}
+            - {name: {{ quote .name }}, containerPort: {{ .port }}, protocol: {{ .protocol }} }
             {{- end }}
           # SIGTERM fails the readiness probe, and a node then drops what the load balancer still sends to it.
           lifecycle:
@@ -56,17 +54,17 @@ spec:
               exec: {command: [sleep, {{ quote .Values.gateway.preStopSeconds }}]}
           # An admin address other than loopback has TLS. The kubelet does not verify the certificate.
           startupProbe:
-            httpGet: {scheme: HTTPS, port: admin, path: /livez}
+            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /livez}
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 240 # with the longest warm-up
           readinessProbe:
-            httpGet: {scheme: HTTPS, port: admin, path: /readyz}
+            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /readyz}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
           livenessProbe:
-            httpGet: {scheme: HTTPS, port: admin, path: /livez}
+            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /livez}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 3
@@ -103,10 +101,10 @@ spec:
   selector: {app.kubernetes.io/name: usher-gateway}
   ports:
     {{- range $name, $section := $own }}
-    - {name: {{ $name }}, port: {{ include "usher.port" $section }}, targetPort: {{ $name }} }
+    - {name: {{ $name }}, port: {{ include "usher.port" $section }}, targetPort: {{ include "usher.port" $section }} }
     {{- end }}
 ---
-# Accepts connections only while a gateway is ready.
+# Leads only to gateways that are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -114,7 +112,7 @@ metadata:
 spec:
   selector: {app.kubernetes.io/name: usher-gateway}
   ports:
-    - {name: admin, port: {{ include "usher.port" $config.admin }}, targetPort: admin}
+    - {name: admin, port: {{ $admin }}, targetPort: {{ $admin }} }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

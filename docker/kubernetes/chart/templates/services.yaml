@@ -11,14 +11,20 @@
 {{- end }}
 {{- $taken := dict }}
 {{- range $name, $service := dict "usher" .Values.services.tcp "usher-udp" .Values.services.udp }}
-{{- $listeners := list }}
-{{- range $.Values.gateway.config.listeners }}
-{{- $separate := and $.Values.services.separateUdp (eq (include "usher.protocol" .) "UDP") }}
-{{- if eq $name (ternary "usher-udp" "usher" $separate) }}
-{{- $listeners = append $listeners . }}
+{{- $wanted := list }}
+{{- range $target := include "usher.ports" $ | fromJsonArray }}
+{{- $separate := and $.Values.services.separateUdp (eq .protocol "UDP") }}
+{{- if and .listener (eq $name (ternary "usher-udp" "usher" $separate)) }}
+{{- $port := get $ports .listener | default .port | toString | atoi }}
+{{- $key := printf "%d/%s" $port .protocol }}
+{{- with get $taken $key }}
+{{- fail (printf "services.ports: %s and %s both have %s (expected: a port for each)" . $target.listener $key) }}
+{{- end }}
+{{- $_ := set $taken $key .listener }}
+{{- $wanted = append $wanted (dict "name" .name "port" $port "targetPort" .port "protocol" .protocol) }}
 {{- end }}
 {{- end }}
-{{- if $listeners }}
+{{- if $wanted }}
 ---
 apiVersion: v1
 kind: Service
@@ -36,14 +42,8 @@ spec:
   {{- end }}
   selector: {app.kubernetes.io/name: usher-gateway}
   ports:
-    {{- range $listener := $listeners }}
-    {{- $port := get $ports (toString .name) | default (include "usher.port" .) | toString | atoi }}
-    {{- $key := printf "%d/%s" $port (include "usher.protocol" .) }}
-    {{- with get $taken $key }}
-    {{- fail (printf "services.ports: %v and %v both have %s (expected: a port for each)" . $listener.name $key) }}
-    {{- end }}
-    {{- $_ := set $taken $key .name }}
-    - {name: {{ quote .name }}, port: {{ $port }}, targetPort: {{ quote .name }}, protocol: {{ include "usher.protocol" . }} }
+    {{- range include "usher.servicePorts" (dict "root" $ "name" $name "wanted" $wanted) | fromJsonArray }}
+    - {{ toJson . }}
     {{- end }}
 {{- end }}
 {{- end }}

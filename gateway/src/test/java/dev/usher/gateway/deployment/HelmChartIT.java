@@ -119,8 +119,40 @@ class HelmChartIT {
         assertThat(Stream.of("usher", "usher-udp")
                         .flatMap(name -> objects(manifest("Service", name), "/spec/ports"))
                         .map(port -> port.getInteger("port") + " " + port.getString("targetPort")))
-                .containsExactly("443 agents", "514 syslog-tcp", "514 syslog-udp");
+                .containsExactly("443 8443", "514 5514", "514 5514");
         assertThat(objects(gateways, CONTAINER + "/ports")).allMatch(port -> port.getInteger("containerPort") > 1023);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            otlp_http OTLP.grpc a--b- no                | otlp-http otlp-grpc a-b no
+            otlp_http otlp-http 514                     | tcp-2000 otlp-http tcp-2002
+            metrics Admin control tcp-2000              | port-177a7ea361 tcp-2001 tcp-2002 tcp-2000
+            firewalls-east-one firewalls-east-two       | firewalls-east tcp-2001
+            """)
+    void portsGetValidAndDistinctNames(String listeners, String names) throws IOException {
+        var list = new JsonArray();
+        for (var name : listeners.split(" ", -1)) {
+            list.add(JsonObject.of("name", name, "address", ":" + (2000 + list.size())));
+        }
+
+        render("gateway: {config: {listeners: " + list + "}}");
+
+        assertThat(objects(manifest("Service", "usher"), "/spec/ports").map(port -> port.getString("name")))
+                .containsExactly(names.split(" ", -1));
+        assertThat(objects(gateways, CONTAINER + "/ports").map(port -> port.getString("name")))
+                .containsExactly((names + " admin control metrics").split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {name: a, address: ":9464"}                              | listener a and metrics.address both have 9464/TCP
+            {name: a, address: ":0"}                                 | listener a has port 0 (expected: 1..65535)
+            {name: a, address: ":2000"}, {name: a, address: ":2001"} | two are named a
+            """)
+    void aListenerWithoutAPortOrANameOfItsOwnIsRefused(String listeners, String message) {
+        assertThatThrownBy(() -> render("gateway: {config: {listeners: [" + listeners + "]}}"))
+                .hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -172,12 +204,16 @@ class HelmChartIT {
         assertThat(volumesAndServices()).isNotEmpty().isEqualTo(released);
     }
 
+    /// Leaves out the ports' targets, which older charts gave by name.
     private List<Object> volumesAndServices() {
         return rendered.stream()
                 .filter(manifest -> !at(manifest, "/metadata/name").equals("gateway-ready"))
                 .flatMap(manifest -> switch (manifest.getString("kind")) {
                     case "StatefulSet" -> Stream.of(at(manifest, "/spec/volumeClaimTemplates"));
-                    case "Service" -> Stream.of(manifest);
+                    case "Service" -> {
+                        objects(manifest, "/spec/ports").forEach(port -> port.remove("targetPort"));
+                        yield Stream.of(manifest);
+                    }
                     default -> Stream.empty();
                 })
                 .toList();
@@ -242,8 +278,9 @@ class HelmChartIT {
                         .filter(manifest -> !at(manifest, "/metadata/name").equals("gateway-ready"))
                         .filter(manifest -> manifest.getString("kind").equals("Service"))
                         .flatMap(service -> objects(service, "/spec/ports"))
-                        .map(port -> port.getString("targetPort")))
-                .containsExactlyInAnyOrderElementsOf(declared.keySet());
+                        .map(port -> Map.entry(port.getString("name"), port.getValue("targetPort"))))
+                .containsExactlyInAnyOrderElementsOf(
+                        Map.<String, Object>copyOf(declared).entrySet());
     }
 
     @ParameterizedTest
