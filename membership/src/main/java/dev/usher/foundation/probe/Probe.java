@@ -43,6 +43,9 @@ public final class Probe {
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d \\d{3}( .*)?");
     private static final int BUFFER_BYTES = 512;
 
+    /// With empty settings.
+    private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
+
     private final ProbeTarget target;
     private final Duration timeout;
     private final Ticker ticker;
@@ -96,6 +99,7 @@ public final class Probe {
                     }
                 }
                 case ProbeTarget.Http http -> checkHttp(http, deadline);
+                case ProbeTarget.Http2 http2 -> checkHttp2(http2, deadline);
                 case ProbeTarget.Grpc grpc -> {
                     try (var socket = connect(deadline, false)) {
                         yield checkGrpc(grpc, socket, deadline);
@@ -185,6 +189,20 @@ public final class Probe {
         }
     }
 
+    private ProbeResult checkHttp2(ProbeTarget.Http2 http2, Deadline deadline) throws IOException {
+        try (var connected = connect(deadline, false);
+                var socket = startTls(http2.tls(), connected)) {
+            socket.getOutputStream().write(HTTP2_PREFACE.getBytes(StandardCharsets.US_ASCII));
+            if (socket.getInputStream().read() < 0) {
+                return deadline.result(Cause.CLOSED, "connection closed without an answer");
+            }
+            var result = deadline.result(Cause.ANSWERED, "preface answered");
+            connected.changeDeadline(discardDeadline(deadline, DISCARD_NANOS));
+            discardRest(socket.getInputStream());
+            return result;
+        }
+    }
+
     private ProbeResult checkGrpc(ProbeTarget.Grpc grpc, DeadlineSocket connected, Deadline deadline)
             throws IOException {
         try (var socket = startTls(grpc.tls(), connected)) {
@@ -215,7 +233,7 @@ public final class Probe {
     /// What is offered by ALPN. A check that sends no request accepts either protocol.
     private List<String> protocols() {
         return switch (target) {
-            case ProbeTarget.Tcp _ -> List.of("h2", "http/1.1");
+            case ProbeTarget.Tcp _, ProbeTarget.Http2 _ -> List.of("h2", "http/1.1");
             case ProbeTarget.Http _ -> List.of("http/1.1");
             case ProbeTarget.Grpc _ -> List.of("h2");
         };

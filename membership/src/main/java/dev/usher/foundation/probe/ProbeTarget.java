@@ -28,6 +28,15 @@ public sealed interface ProbeTarget {
         }
     }
 
+    /// Healthy if it answers the preface of HTTP/2 with anything, and so serves the connections that it accepts.
+    ///
+    /// @param tls null for a plain connection
+    record Http2(String host, int port, @Nullable ProbeTls tls) implements ProbeTarget {
+        public Http2 {
+            check(host, port);
+        }
+    }
+
     /// Healthy if `GET path` is answered with a status from 200 to 399.
     ///
     /// @param tls null for a plain connection

@@ -67,7 +67,9 @@ final class EjectedEndpointRecovery implements ProbeListener {
         successesInARow = 0;
         running = checksByUdp()
                 ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
-                : dependencies.scheduler().start(newCheck, this);
+                : dependencies
+                        .scheduler()
+                        .start(ejection != null && ejection.http2() ? newCheck.withHttp2Preface() : newCheck, this);
     }
 
     private boolean checksByUdp() {

@@ -81,6 +81,14 @@ record HealthCheckTargetAndSchedule(
                         true);
     }
 
+    /// The same, but a check that only connects also waits for an answer to the preface of HTTP/2.
+    HealthCheckTargetAndSchedule withHttp2Preface() {
+        return target instanceof ProbeTarget.Tcp(var host, var port, var ownTls)
+                ? new HealthCheckTargetAndSchedule(
+                        new ProbeTarget.Http2(host, port, ownTls), timeouts, schedule, tls, probes)
+                : this;
+    }
+
     /// The target, as in `10.0.0.11:8080`.
     String hostAndPort() {
         return HostAndPort.format(target.host(), target.port());

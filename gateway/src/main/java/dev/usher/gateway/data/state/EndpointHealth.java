@@ -2,6 +2,7 @@ package dev.usher.gateway.data.state;
 
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -26,6 +27,9 @@ public final class EndpointHealth {
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private final AtomicInteger refusedDatagrams = new AtomicInteger();
     private final HoldStatus hold = new HoldStatus();
+
+    /// Whether the port has ever sent HTTP/2 settings.
+    public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
 
     /// Changed by [InFlightSlot] only.
     final AtomicInteger inFlight = new AtomicInteger();
@@ -61,9 +65,10 @@ public final class EndpointHealth {
     ///
     /// @param unreachable whether it refuses connections; otherwise it accepts them too late, or fails requests
     /// @param udp whether it refused a datagram, so that a check by TCP says nothing about it
+    /// @param http2 whether it failed the handshake of HTTP/2, which a check that only connects does not see
     /// @param reason explanation for people
     /// @param sinceNanos by the monotonic clock
-    public record Ejection(boolean unreachable, boolean udp, String reason, long sinceNanos) {}
+    public record Ejection(boolean unreachable, boolean udp, boolean http2, String reason, long sinceNanos) {}
 
     EndpointHealth(DirectorRuntimeState director, Address address) {
         this.director = director;
@@ -168,12 +173,12 @@ public final class EndpointHealth {
     ///
     /// @return whether this call ejected it
     public boolean ejectUnreachable(String reason, long nowNanos) {
-        return ejectUnreachable(new Ejection(true, false, reason, nowNanos));
+        return ejectUnreachable(new Ejection(true, false, false, reason, nowNanos));
     }
 
     /// The same because it refused a datagram.
     public boolean ejectUdpPort(String reason, long nowNanos) {
-        return ejectUnreachable(new Ejection(true, true, reason, nowNanos));
+        return ejectUnreachable(new Ejection(true, true, false, reason, nowNanos));
     }
 
     private boolean ejectUnreachable(Ejection next) {
@@ -185,7 +190,12 @@ public final class EndpointHealth {
     ///
     /// @return whether this call ejected it
     public boolean ejectFailing(String reason, long nowNanos) {
-        return eject(null, new Ejection(false, false, reason, nowNanos));
+        return eject(null, new Ejection(false, false, false, reason, nowNanos));
+    }
+
+    /// The same because it accepts connections, and does not begin HTTP/2 on them.
+    public boolean ejectBusyHttp2(String reason, long nowNanos) {
+        return eject(null, new Ejection(false, false, true, reason, nowNanos));
     }
 
     /// Ejects nothing while health checks find the whole Director down, or have not checked it yet.

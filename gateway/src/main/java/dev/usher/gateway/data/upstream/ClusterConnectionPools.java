@@ -102,8 +102,7 @@ public final class ClusterConnectionPools {
             for (var service : director.services().entrySet()) {
                 var created = services.computeIfAbsent(service.getKey(), name -> createService(name, random, nowNanos));
                 var settings = cluster().service(service.getKey());
-                created.pools[i] =
-                        pools.poolsOf(state.directorState(i), director.address(), service.getValue(), settings.tls());
+                created.pools[i] = pools.poolsOf(created.endpoints().endpoint(i), settings.tls());
                 var host = settings.hostFor(director.address(), service.getValue());
                 created.hosts[i] = host == null ? null : host.getBytes(StandardCharsets.US_ASCII);
             }

@@ -130,9 +130,11 @@ public final class EventLoopClusters {
         long nowNanos = shared.ticker().nanos();
         notifyObserver(
                 endpoint,
-                failure.timedOut()
-                        ? endpoint.ejectFailing(failure.reason(), nowNanos)
-                        : endpoint.ejectUnreachable(failure.reason(), nowNanos));
+                switch (failure.kind()) {
+                    case REFUSED -> endpoint.ejectUnreachable(failure.reason(), nowNanos);
+                    case TIMED_OUT -> endpoint.ejectFailing(failure.reason(), nowNanos);
+                    case NO_HTTP2_SETTINGS -> endpoint.ejectBusyHttp2(failure.reason(), nowNanos);
+                });
     }
 
     /// Logs that an endpoint does not speak HTTP/2, which may be a mistake in the configuration.

@@ -8,6 +8,7 @@ import dev.usher.gateway.data.relay.http.HttpRelay;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
 import dev.usher.gateway.data.traffic.TrafficSample;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -55,19 +57,21 @@ public final class UpstreamPools {
     final class EndpointPools {
         final UpstreamEndpoint endpoint;
         final LatencyHistogram latency = new LatencyHistogram();
+        private final AtomicBoolean hasSpokenHttp2;
         private UpstreamConnectionPool http1;
         private UpstreamConnectionPool http2;
         private UpstreamConnectionPool unusualHttp2;
 
-        private EndpointPools(UpstreamEndpoint endpoint) {
+        private EndpointPools(UpstreamEndpoint endpoint, AtomicBoolean hasSpokenHttp2) {
+            this.hasSpokenHttp2 = hasSpokenHttp2;
             this.endpoint = endpoint;
             createPools();
         }
 
         private void createPools() {
             http1 = http.newHttp1Pool(endpoint, http1Limits);
-            http2 = http.newHttp2Pool(endpoint, http2Limits);
-            unusualHttp2 = http.newHttp2Pool(endpoint, http2Limits);
+            http2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
+            unusualHttp2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
         }
 
         /// After a change of address, exchanges in flight finish on their connections, and further ones get new pools.
@@ -112,15 +116,20 @@ public final class UpstreamPools {
     /// Finds or creates the pools of one port.
     ///
     /// @param tls null for plain connections
-    EndpointPools poolsOf(DirectorRuntimeState director, String host, int port, @Nullable DirectorTls tls) {
-        var key = new PoolKey(director, host, port, tls);
+    EndpointPools poolsOf(EndpointHealth endpoint, @Nullable DirectorTls tls) {
+        var key = new PoolKey(
+                endpoint.director(),
+                endpoint.address().host(),
+                endpoint.address().port(),
+                tls);
         used.add(key);
-        return pools.computeIfAbsent(key, this::create);
+        return pools.computeIfAbsent(key, _ -> create(key, endpoint.hasSpokenHttp2));
     }
 
-    private EndpointPools create(PoolKey key) {
+    private EndpointPools create(PoolKey key, AtomicBoolean hasSpokenHttp2) {
         return new EndpointPools(
-                new UpstreamEndpoint(bootstrap, HostLookup.of(key.host), key.port, tlsHandlers(key.tls, key.host)));
+                new UpstreamEndpoint(bootstrap, HostLookup.of(key.host), key.port, tlsHandlers(key.tls, key.host)),
+                hasSpokenHttp2);
     }
 
     private UpstreamEndpoint.@Nullable TlsHandlerFactory tlsHandlers(@Nullable DirectorTls tls, String host) {

@@ -15,6 +15,7 @@ import dev.usher.gateway.data.relay.http.h2.Http2ConnectionPool;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import io.netty.channel.ChannelHandler;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /// The HTTP relay of one event loop: creates the handlers for clients and the pools of connections to Directors.
@@ -41,7 +42,8 @@ public final class HttpRelay {
         return new Http1ConnectionPool(loop, endpoint, limits);
     }
 
-    public UpstreamConnectionPool newHttp2Pool(UpstreamEndpoint endpoint, UpstreamConnectionPool.Limits limits) {
-        return new Http2ConnectionPool(loop, http2, endpoint, limits);
+    public UpstreamConnectionPool newHttp2Pool(
+            UpstreamEndpoint endpoint, UpstreamConnectionPool.Limits limits, AtomicBoolean hasSpokenHttp2) {
+        return new Http2ConnectionPool(loop, http2, endpoint, limits, hasSpokenHttp2);
     }
 }

@@ -6,8 +6,19 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 ///
 /// @param cause the Director's fault if [RejectionCause#directorFailed]; else the gateway's own, such as a
 ///     connection limit
-/// @param timedOut whether the Director may be only slow
-public record ConnectFailure(RejectionCause cause, String reason, boolean timedOut) {
+public record ConnectFailure(RejectionCause cause, String reason, Kind kind) {
+
+    public enum Kind {
+        REFUSED,
+        /// The Director may be only slow.
+        TIMED_OUT,
+        /// The Director has accepted the connection and is known to speak HTTP/2, so it may be only busy.
+        NO_HTTP2_SETTINGS
+    }
+
+    public ConnectFailure(RejectionCause cause, String reason, boolean timedOut) {
+        this(cause, reason, timedOut ? Kind.TIMED_OUT : Kind.REFUSED);
+    }
 
     public ConnectFailure(RejectionCause cause, String reason) {
         this(cause, reason, false);

@@ -11,14 +11,18 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Connections by HTTP/2, which many exchanges share. There is one, and more only when the Director limits how many
-/// requests or how much data each may have. *Confined to one event loop.*
+/// requests or how much data each may have. Exchanges that must wait get streams in their order of arrival.
+/// *Confined to one event loop.*
 public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
 
+    private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
@@ -27,52 +31,90 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     /// Connections that take new exchanges.
     private final ArrayList<Http2UpstreamHandler> ready = new ArrayList<>(1);
 
-    /// Exchanges that wait for the connection that is being opened. There are no more than clients may have.
-    private final ArrayDeque<ConnectCallback> waiting = new ArrayDeque<>();
+    /// Exchanges that wait for a stream. There are no more than clients may have.
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-    private @Nullable Http2UpstreamHandler connecting;
+    /// Connections on which the Director has not sent its settings yet.
+    private final ArrayList<Http2UpstreamHandler> connecting = new ArrayList<>(1);
 
-    /// After a failure there are no attempts for a while, longer each time.
+    /// Shared by all pools of the Director's port.
+    private final AtomicBoolean hasSpokenHttp2;
+
+    /// After a failure there are no attempts for a while. Only timeouts, which delay exchanges, make it longer.
     private final Backoff pause;
 
-    private boolean suspended;
-    private long suspendedUntilNanos;
-    private boolean hasSpokenHttp2;
+    /// Null if the last attempt to connect has succeeded.
+    private @Nullable ConnectFailure lastFailure;
+
+    private long pausedUntilNanos;
+
+    private record Waiting(ConnectCallback callback, Duration timeout, long sinceNanos) {}
 
     public Http2ConnectionPool(
-            HttpEventLoopState loop, Http2EventLoopState http2, UpstreamEndpoint endpoint, Limits limits) {
+            HttpEventLoopState loop,
+            Http2EventLoopState http2,
+            UpstreamEndpoint endpoint,
+            Limits limits,
+            AtomicBoolean hasSpokenHttp2) {
         super(loop, endpoint, limits);
         this.http2 = http2;
+        this.hasSpokenHttp2 = hasSpokenHttp2;
         this.pause = new Backoff(FIRST_PAUSE, MAX_PAUSE, loop.random::nextDouble);
     }
 
     @Override
     public boolean suspended() {
-        return ready.isEmpty() && opensNone();
+        return lastFailure != null
+                && lastFailure.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2
+                && isPaused()
+                && !hasSpokenHttp2.get();
     }
 
-    private boolean opensNone() {
-        return suspended && suspendedUntilNanos - loop.ticker.nanos() > 0;
+    private boolean isPaused() {
+        return lastFailure != null && pausedUntilNanos - loop.ticker.nanos() > 0;
     }
 
-    private void suspend() {
-        suspended = true;
-        suspendedUntilNanos = loop.ticker.nanos() + pause.next().toNanos();
+    private boolean mayOpenAnother() {
+        return !isFull() && (ready.isEmpty() || !isPaused());
     }
 
     @Override
     public void connect(Duration timeout, ConnectCallback callback) {
-        var connection = leastLoaded();
-        // Some servers allow more data only when a request's body was processed, so one slow request could delay all.
-        boolean mayOpenAnother = !isFull() && !opensNone();
-        if (connection != null && (connection.flow.hasSendWindow() || !mayOpenAnother)) {
+        var connection = waiting.isEmpty() ? usable() : null;
+        if (connection != null) {
             callback.onConnected(connection.newStream());
-            return;
+        } else {
+            waiting.add(new Waiting(callback, timeout, loop.ticker.nanos()));
+            serveWaiting();
         }
-        waiting.add(callback);
-        if (connecting == null) {
-            open(timeout);
+    }
+
+    /// Gives the free streams to the oldest exchanges, and opens connections for the rest.
+    private void serveWaiting() {
+        for (var free = usable(); free != null && !waiting.isEmpty(); free = usable()) {
+            waiting.remove().callback.onConnected(free.newStream());
         }
+        while (needsConnection() && mayOpenAnother()) {
+            open(waiting.getFirst().timeout);
+        }
+        if (!waiting.isEmpty() && connecting.isEmpty() && isFull()) {
+            failWaiting(limitReached(), _ -> true);
+        }
+    }
+
+    /// The connections at most double with each round of handshakes, as streams may be freed meanwhile.
+    private boolean needsConnection() {
+        return connecting.isEmpty()
+                ? !waiting.isEmpty()
+                : connecting.size() < ready.size()
+                        && (waiting.size() - 1) / connecting.size()
+                                >= Math.max(1, ready.getLast().peerSettings().streamsMax());
+    }
+
+    /// Some servers allow more data only when a request's body was processed, so one slow request could delay all.
+    private @Nullable Http2UpstreamHandler usable() {
+        var best = leastLoaded();
+        return best != null && (best.flow.hasSendWindow() || !mayOpenAnother()) ? best : null;
     }
 
     private @Nullable Http2UpstreamHandler leastLoaded() {
@@ -86,63 +128,81 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     }
 
     private void open(Duration timeout) {
-        if (isFull()) {
-            failWaiting(limitReached());
-            return;
-        }
+
         openCount++;
         var connection = new Http2UpstreamHandler(loop, http2, this, endpoint.encrypted(), timeout);
-        connecting = connection;
+        connecting.add(connection);
         endpoint.open(connection, UpstreamEndpoint.HTTP2, timeout, failure -> {
             if (failure != null) {
                 openCount--;
-                onConnectFailure(failure);
+                onConnectFailure(connection, failure);
             } else {
                 connection.channel().closeFuture().addListener(_ -> openCount--);
             }
         });
     }
 
-    private void onConnectFailure(ConnectFailure failure) {
-        connecting = null;
-        if (!ready.isEmpty() || failure.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
-            suspend();
+    /// A Director that accepts no further connection may still take requests on those that it has.
+    private void onConnectFailure(Http2UpstreamHandler connection, ConnectFailure found) {
+        if (!connecting.remove(connection)) {
+            return;
         }
-        // A Director that accepts no further connection may still take requests on those that it has.
-        for (var other = leastLoaded(); other != null && !waiting.isEmpty(); other = leastLoaded()) {
-            waiting.remove().onConnected(other.newStream());
+        var failure = found.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2 && hasSpokenHttp2.get()
+                ? new ConnectFailure(
+                        RejectionCause.DIRECTOR_CONNECT_FAILED, found.reason(), ConnectFailure.Kind.NO_HTTP2_SETTINGS)
+                : found;
+        boolean timedOut = found.kind() == ConnectFailure.Kind.TIMED_OUT;
+        lastFailure = failure;
+        pausedUntilNanos = loop.ticker.nanos() + (timedOut ? pause.next() : PAUSE).toNanos();
+        if (ready.isEmpty()) {
+            failWaiting(failure, _ -> true);
+        } else {
+            serveWaiting();
+            failOverdue();
         }
-        failWaiting(failure);
     }
 
-    private void failWaiting(ConnectFailure failure) {
-        var failed = List.copyOf(waiting);
-        waiting.clear();
-        failed.forEach(callback -> callback.onConnectFailure(failure));
+    /// While no further connection can be had, an exchange waits for a stream as long as it would for a connection.
+    private void failOverdue() {
+        if (lastFailure != null) {
+            long now = loop.ticker.nanos();
+            failWaiting(lastFailure, each -> now - each.sinceNanos >= each.timeout.toNanos());
+        }
+    }
+
+    private void failWaiting(ConnectFailure failure, Predicate<Waiting> which) {
+        var failed = waiting.stream().filter(which).toList();
+        waiting.removeIf(which);
+        failed.forEach(each -> each.callback.onConnectFailure(failure));
     }
 
     /// Called when the Director has sent its settings, and so can take requests.
-    void onReady(Http2UpstreamHandler connection, Duration timeout) {
-        connecting = null;
-        ready.add(connection);
-        hasSpokenHttp2 = true;
-        suspended = false;
-        pause.reset();
-        boolean used = false;
-        while (connection.takesStreams() && !waiting.isEmpty()) {
-            used = true;
-            waiting.remove().onConnected(connection.newStream());
-        }
-        if (!waiting.isEmpty() && !used) {
-            suspend();
+    void onReady(Http2UpstreamHandler connection) {
+        hasSpokenHttp2.set(true);
+        if (!connection.takesStreams()) {
+            onRetired(connection, "allows no requests (MAX_CONCURRENT_STREAMS is 0)");
             connection.closeWhenIdle();
-            failWaiting(new ConnectFailure(
-                    RejectionCause.DIRECTOR_WITHOUT_HTTP2, "allows no requests (MAX_CONCURRENT_STREAMS is 0)"));
-        } else if (!waiting.isEmpty() && connecting == null) {
-            open(timeout);
+            return;
         }
+        connecting.remove(connection);
+        ready.add(connection);
+        lastFailure = null;
+        pause.reset();
+        while (connection.takesStreams() && !waiting.isEmpty()) {
+            waiting.remove().callback.onConnected(connection.newStream());
+        }
+        serveWaiting();
         if (closed) {
             connection.closeWhenIdle();
+        }
+    }
+
+    /// Called when a connection can take more exchanges than before, or none any more. The handlers of the current
+    /// event
+    /// do not expect an exchange to begin.
+    void onCapacityChange() {
+        if (!waiting.isEmpty()) {
+            endpoint.eventLoop().execute(this::serveWaiting);
         }
     }
 
@@ -150,19 +210,21 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     ///
     /// @param reason why, if it never took any
     void onRetired(Http2UpstreamHandler connection, String reason) {
-        if (connection.equals(connecting)) {
-            boolean slow = hasSpokenHttp2 && reason.equals(SETTINGS_LATE);
-            onConnectFailure(new ConnectFailure(
-                    slow ? RejectionCause.DIRECTOR_CONNECT_FAILED : RejectionCause.DIRECTOR_WITHOUT_HTTP2,
-                    reason,
-                    slow));
+        if (ready.remove(connection)) {
+            onCapacityChange();
         } else {
-            ready.remove(connection);
+            onConnectFailure(
+                    connection,
+                    new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, reason.equals(SETTINGS_LATE)));
         }
     }
 
     @Override
     public void closeExpired() {
+        if (!waiting.isEmpty()) {
+            serveWaiting();
+            failOverdue();
+        }
         for (var connection : List.copyOf(ready)) {
             if (connection.streams.isEmpty() && hasExpired(connection.idleSinceNanos)) {
                 connection.closeWhenIdle();

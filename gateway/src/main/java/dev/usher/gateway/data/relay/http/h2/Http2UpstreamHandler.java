@@ -162,6 +162,7 @@ final class Http2UpstreamHandler extends Http2Connection {
     @Override
     void remove(Http2Stream stream) {
         super.remove(stream);
+        pool.onCapacityChange();
         if (streams.isEmpty()) {
             idleSinceNanos = loop.lastNanos();
             closeIfUnused();
@@ -194,7 +195,9 @@ final class Http2UpstreamHandler extends Http2Connection {
             settingsReceived = true;
             cancelSettingsTimeout();
             idleSinceNanos = loop.ticker.nanos();
-            pool.onReady(this, timeout);
+            pool.onReady(this);
+        } else if (!ack) {
+            pool.onCapacityChange();
         }
     }
 
