@@ -62,9 +62,9 @@ meanings:
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
   director_without_http2: The request needs HTTP/2, as every gRPC call does, and the Director's service does not speak it. This does not count as a failure of the Director.
-  export_malformed: "A trace export for a cluster with `hash_on: trace_id` is truncated, or is not OTLP. No Director has got any of it."
-  export_too_large: Such an export exceeds the service's `traces.export_size`, before or after decompression, or a built-in limit of its structure.
-  export_unsupported: Such an export has a content type or a compression that the gateway cannot read.
+  export_malformed: "A trace export for a cluster with `hash_on: trace_id` is truncated, or is not OTLP. The Director that got it whole has refused it too."
+  export_too_large: Such an export exceeds the service's `traces.export_size`, before or after decompression, a built-in limit of its structure, or all of the gateway's memory for exports.
+  export_unsupported: Such an export has a content type or a compression that the gateway cannot read, and a Director has refused it too.
   header_timeout: The client did not send the complete head of its request within `timeouts.header`. The same time holds for a PROXY header that has begun, and for the token on a TCP listener.
   header_too_large: The head of the request is larger than `limits.header_size` of the listener, or larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
@@ -105,8 +105,8 @@ remedies:
   director_tls_failed: Read `detail` in the access log, and compare `ca` and `server_name` in `services.NAME.tls` of the cluster with the Director's certificate. If the Director asks for a client certificate, set `gateway.client_certificate`.
   director_without_http2: Route gRPC to the service with the Director's gRPC port, and check `services.NAME.protocol` of the cluster.
   export_malformed: The response and the access log's `detail` name the place. Compare the sender's protocol and compression with its headers.
-  export_too_large: Let the sender make smaller batches, or raise `traces.export_size`.
-  export_unsupported: Let the sender use protobuf or JSON, with gzip, zlib, zstd, snappy or no compression.
+  export_too_large: Let the sender make smaller batches, or raise the limit that the response names, `traces.export_size` or the gateway's memory.
+  export_unsupported: Let the sender use protobuf or JSON, with gzip, zlib, zstd, snappy, lz4 or no compression.
   header_timeout: Check the client and the network for stalls. Raise `timeouts.header` for clients on very slow links.
   header_too_large: Let the client send fewer or shorter headers, or raise `limits.header_size` and the Director's own limit.
   idle_timeout: Nothing, if the client connects again when it has data. Otherwise raise `timeouts.idle`, or let the client send keep-alive messages.

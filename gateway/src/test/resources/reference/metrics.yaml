@@ -87,6 +87,7 @@ metrics:
   usher_request_duration_seconds: The time from the first byte of a request to the last byte of its response.
   usher_requests_total: The number of HTTP requests that have ended, by the class of their status; `none` means that no status was sent.
   usher_trace_spans_total: "The number of spans in trace exports that were split by `hash_on: trace_id`. `delivered`: a Director has taken them. `rejected`: a Director has refused them for good, so they are lost. `undelivered`: the sender was asked to repeat them, or has left."
+  usher_trace_exports_not_split_total: The number of trace exports that the gateway could not read, and that one Director took whole.
   usher_trace_spans_possibly_duplicated_total: The number of times that the gateway or a sender had to send a span again although a Director may have it.
   usher_retries_total: The number of times that a request was tried again at another Director.
   usher_rollout_condition: This gauge is 1 for the finding about a cluster's rolling update.

@@ -101,6 +101,7 @@ final class DataPlaneBuilder {
         snapshots.onPublished(loopGuard::apply);
         snapshots.onPublished(health::apply);
         snapshots.onPublished(drainer::apply);
+        snapshots.onPublished(dataPlane.newExportSizeWarning()::apply);
         drainer.start(timers);
 
         meters.accessLogDropped(accessLog::dropped);

@@ -6,4 +6,6 @@ package dev.usher.gateway.core.exchange;
 /// @param rejected a Director has refused them for good
 /// @param undelivered the sender was asked to send them again, or has left
 /// @param possiblyDuplicated how often a span was sent again, or will be by its sender, although a Director may have it
-public record SpanCounts(long delivered, long rejected, long undelivered, long possiblyDuplicated) {}
+/// @param takenUnsplit a Director has taken the export whole, as the gateway could not read it or count its spans
+public record SpanCounts(
+        long delivered, long rejected, long undelivered, long possiblyDuplicated, boolean takenUnsplit) {}

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The last minute of one listener. *Immutable.*
@@ -45,10 +46,14 @@ public record ListenerFigures(
             @Nullable Obstacle obstacle) {
         /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
         public Step blaming(ClusterName cluster) {
-            var blamed = new HashMap<Trouble, Trouble.Occurrences>();
-            troubles.forEach((each, occurrences) -> blamed.merge(
-                    each.cluster() == null ? each.at(cluster) : each, occurrences, Trouble.Occurrences::plus));
-            return new Step(seconds, flow, Map.copyOf(blamed), held, waiting, spoolBytes, obstacle);
+            return withTroubles(each -> each.cluster() == null ? each.at(cluster) : each);
+        }
+
+        public Step withTroubles(UnaryOperator<Trouble> change) {
+            var changed = new HashMap<Trouble, Trouble.Occurrences>();
+            troubles.forEach(
+                    (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
+            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.verdict;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -23,6 +24,10 @@ public record Trouble(
     public static final String COPY_DROPPED = "copy_dropped";
     public static final String ABANDONED = "abandoned";
     public static final String SPANS_REJECTED = "spans_rejected";
+    public static final String NOT_SPLIT = "not_split";
+
+    /// The cause `overloaded` at a time when the gateway was short of memory.
+    static final String NO_MEMORY = "no_memory";
 
     /// The status of a Director's response follows, as a number or by its name in gRPC.
     public static final String STATUS = "status_";
@@ -56,6 +61,15 @@ public record Trouble(
     public static Trouble of(boolean lost, String code, TrafficUnit unit, @Nullable RoutedExchange routed) {
         return new Trouble(
                 lost, code, unit, routed == null ? null : routed.cluster().name());
+    }
+
+    public Trouble whileShortOfMemory() {
+        return code.equals(RejectionCause.OVERLOADED.code()) ? new Trouble(lost, NO_MEMORY, unit, cluster) : this;
+    }
+
+    /// The code that senders, logs and metrics have for it.
+    String publicCode() {
+        return code.equals(NO_MEMORY) ? RejectionCause.OVERLOADED.code() : code;
     }
 
     public Trouble at(@Nullable ClusterName other) {

@@ -91,7 +91,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                 new Finding.Subject(
                         listener.name(),
                         clusters(trouble),
-                        trouble.code(),
+                        trouble.publicCode(),
                         sender == null ? null : sender.toString(),
                         minute.director()),
                 new Finding.Words(
@@ -112,6 +112,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
             case Trouble.TRUNCATED -> List.of("cutting", "cut");
             case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");
             case Trouble.SPANS_REJECTED -> List.of("losing spans of", "lost spans of");
+            case Trouble.NOT_SPLIT -> List.of("not splitting", "did not split");
             case Trouble.ABANDONED -> List.of("not answering", "did not answer");
             default -> trouble.lost() ? List.of("losing", "lost") : List.of("refusing", "refused");
         };

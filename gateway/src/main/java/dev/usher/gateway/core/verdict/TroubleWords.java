@@ -72,6 +72,16 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                         Nature.FINAL,
                         "Directors of %s reject a part of the spans",
                         "The access log names the Director and its answer. Senders do not repeat those spans.");
+            case Trouble.NOT_SPLIT ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "unreadable trace exports to %s go whole to one Director",
+                        "Their traces may reach two Directors. The access log says what the senders must change.");
+            case Trouble.NO_MEMORY ->
+                new TroubleWords(
+                        Nature.UNAVAILABLE,
+                        "the gateway is short of memory for %s",
+                        "Give it more memory, or see with usher get listeners what waits for Directors.");
             default -> of(RejectionCause.valueOf(code.toUpperCase(Locale.ROOT)));
         };
     }
@@ -126,7 +136,7 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                 new TroubleWords(
                         Nature.FINAL,
                         "trace exports to %s are too large",
-                        "Let the senders send smaller batches, or raise the service's traces.export_size.");
+                        "Send smaller batches, or raise the limit that usher explain --refused names.");
             case PLAIN_HTTP_ON_TLS ->
                 new TroubleWords(Nature.FINAL, "senders to %s do not use TLS", "Change their address to https://.");
             case BODY_TOO_LARGE, HEADER_TOO_LARGE ->

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.otlp.MemoryAllowance;
 import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// Reports whether buffer memory is scarce, so that new connections and requests are rejected before
 /// running exchanges fail.
@@ -23,24 +24,16 @@ public final class BufferMemoryMonitor {
     private static final int HELD_SHARE = 64;
     private static final int BODY_COPY_SHARE = 8;
 
+    /// The decoders of exports share this part of the heap, and those of copies half as much.
+    private static final int HEAP_SHARE = 6;
+
+    /// Enough for one decoder with the largest window.
+    private static final long HEAP_BYTES_MIN = 9 << 20;
+
     final BodyCopyBudget bodyCopies;
 
     /// The trace exports in work count as pending bytes, and stop short of making memory scarce for other requests.
-    final MemoryAllowance exports = new MemoryAllowance() {
-        @Override
-        public boolean tryTake(int bytes) {
-            boolean granted = pendingBytes.addAndGet(bytes) <= limitBytes / 4 * 3;
-            if (!granted) {
-                release(bytes);
-            }
-            return granted;
-        }
-
-        @Override
-        public void release(int bytes) {
-            pendingBytes.addAndGet(-bytes);
-        }
-    };
+    public final MemoryAllowance exports;
 
     /// The exports that are copies take the memory of copies.
     final MemoryAllowance copiedExports = new MemoryAllowance() {
@@ -55,8 +48,14 @@ public final class BufferMemoryMonitor {
         public void release(int bytes) {
             addCopyBytes(-bytes);
         }
+
+        @Override
+        public MemoryAllowance heap() {
+            return heapOfCopies;
+        }
     };
 
+    private final MemoryAllowance heapOfCopies;
     private final long limitBytes;
     private final int heldBytesNormally;
     private final Ticker ticker;
@@ -66,6 +65,7 @@ public final class BufferMemoryMonitor {
     private volatile long lastFailureNanos;
     private volatile boolean allocationFailed;
     private volatile boolean plentiful = true;
+    private volatile @Nullable Long lastShortageNanos;
 
     /// @param availableBytes limit of all buffer memory
     BufferMemoryMonitor(long availableBytes, Ticker ticker) {
@@ -73,6 +73,21 @@ public final class BufferMemoryMonitor {
         this.heldBytesNormally = Math.clamp(availableBytes / HELD_SHARE, HELD_BYTES_MIN, HELD_BYTES_MAX);
         this.ticker = ticker;
         this.bodyCopies = new BodyCopyBudget(availableBytes / BODY_COPY_SHARE, this::plentiful);
+        long heapBytes = Math.max(HEAP_BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        var heap = new SharedAllowance(new AtomicLong(), heapBytes, this::onShortage, null);
+        this.exports = new SharedAllowance(pendingBytes, limitBytes / 4 * 3, this::onShortage, heap);
+        this.heapOfCopies =
+                new SharedAllowance(new AtomicLong(), Math.max(HEAP_BYTES_MIN, heapBytes / 2), () -> {}, null);
+    }
+
+    /// Whether memory was scarce, or an export was refused for lack of it, within that time.
+    public boolean wasShortWithin(Duration time) {
+        var last = lastShortageNanos;
+        return last != null && ticker.nanos() - last < time.toNanos();
+    }
+
+    private void onShortage() {
+        lastShortageNanos = ticker.nanos();
     }
 
     public boolean scarce() {
@@ -119,5 +134,8 @@ public final class BufferMemoryMonitor {
         }
         scarce = allocationFailed || total > limitBytes;
         plentiful = !scarce && total < limitBytes / 2;
+        if (scarce) {
+            onShortage();
+        }
     }
 }

@@ -62,6 +62,7 @@ public final class ExchangeMeters {
     final LongAdder rejectedSpans = new LongAdder();
     final LongAdder undeliveredSpans = new LongAdder();
     final LongAdder possiblyDuplicatedSpans = new LongAdder();
+    final LongAdder unsplitExports = new LongAdder();
 
     ExchangeMeters() {}
 
@@ -106,6 +107,9 @@ public final class ExchangeMeters {
         rejectedSpans.add(spans.rejected());
         undeliveredSpans.add(spans.undelivered());
         possiblyDuplicatedSpans.add(spans.possiblyDuplicated());
+        if (spans.takenUnsplit()) {
+            unsplitExports.increment();
+        }
     }
 
     /// Counts a retry on another Director.

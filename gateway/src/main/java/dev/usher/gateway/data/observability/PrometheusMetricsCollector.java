@@ -147,6 +147,8 @@ final class PrometheusMetricsCollector {
         var duplicatedSpans = counter(
                 "usher_trace_spans_possibly_duplicated",
                 "Spans that are sent again although a Director may have them.");
+        var unsplitExports = counter(
+                "usher_trace_exports_not_split", "Trace exports that the gateway could not read, and a Director took.");
         var retriesByCluster = new HashMap<String, Long>();
         for (var listener : meters.listeners.entrySet()) {
             var listenerLabels = Labels.of("listener", listener.getKey().value());
@@ -170,6 +172,7 @@ final class PrometheusMetricsCollector {
                     spans.add(exchanges.rejectedSpans.sum(), labels.add("outcome", "rejected"));
                     spans.add(exchanges.undeliveredSpans.sum(), labels.add("outcome", "undelivered"));
                     duplicatedSpans.add(exchanges.possiblyDuplicatedSpans.sum(), labels);
+                    unsplitExports.add(exchanges.unsplitExports.sum(), labels);
                 }
                 var counts = Stream.of(exchanges.durations).mapToLong(LongAdder::sum);
                 durations.dataPoint(HistogramDataPointSnapshot.builder()

@@ -12,7 +12,9 @@ public enum BodyEncoding {
     ZSTD,
     /// Snappy's framed format if the body begins with its signature, and one raw block otherwise. The Collector has
     /// sent both under the name `snappy`.
-    SNAPPY;
+    SNAPPY,
+    /// The frame format of LZ4.
+    LZ4;
 
     /// The encoding that a `content-encoding` or a `grpc-encoding` names, or null if the splitter cannot read it.
     public static @Nullable BodyEncoding of(ExportFormat format, @Nullable String headerValue) {
@@ -23,6 +25,7 @@ public enum BodyEncoding {
             case "deflate" -> ZLIB;
             case "zstd" -> ZSTD;
             case "snappy" -> SNAPPY;
+            case "lz4" -> LZ4;
             case "x-gzip" -> http ? GZIP : null;
             case "zlib" -> http ? ZLIB : null;
             case "x-snappy-framed" -> http ? SNAPPY : null;
@@ -33,7 +36,7 @@ public enum BodyEncoding {
     /// The readable encodings, as the value of `accept-encoding` or `grpc-accept-encoding`.
     public static String accepted(ExportFormat format) {
         return format == ExportFormat.GRPC
-                ? "identity,gzip,deflate,zstd,snappy"
-                : "identity, gzip, deflate, zlib, zstd, snappy, x-snappy-framed";
+                ? "identity,gzip,deflate,zstd,snappy,lz4"
+                : "identity, gzip, deflate, zlib, zstd, snappy, x-snappy-framed, lz4";
     }
 }

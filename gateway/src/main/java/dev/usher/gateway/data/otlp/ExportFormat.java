@@ -19,7 +19,7 @@ public enum ExportFormat {
         var mediaType = parameters < 0 ? contentType : contentType.substring(0, parameters);
         return switch (mediaType.strip().toLowerCase(Locale.ROOT)) {
             case "application/grpc", "application/grpc+proto" -> GRPC;
-            case "application/x-protobuf" -> PROTOBUF;
+            case "application/x-protobuf", "application/protobuf" -> PROTOBUF;
             case "application/json" -> JSON;
             default -> null;
         };

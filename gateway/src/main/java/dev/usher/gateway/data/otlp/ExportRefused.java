@@ -5,7 +5,7 @@ public final class ExportRefused extends Exception {
 
     /// What the sender can do about a refusal.
     public enum Kind {
-        /// The body will never be accepted.
+        /// The splitter cannot read the body.
         MALFORMED,
         /// The sender must send smaller exports.
         TOO_LARGE,
@@ -36,7 +36,18 @@ public final class ExportRefused extends Exception {
         return tooLarge("export after decompression", bytesMax, "bytes");
     }
 
+    /// @throws ExportRefused if an export that needs so many bytes at one time would not fit into an idle gateway
+    public static void requireFit(long bytes, MemoryAllowance allowance) throws ExportRefused {
+        if (bytes > allowance.bytesMax()) {
+            throw tooLarge(
+                    "memory for this export and its parts",
+                    allowance.bytesMax(),
+                    "bytes, or a gateway with more memory");
+        }
+    }
+
     static ExportRefused noMemory(int bytes) {
-        return new ExportRefused(Kind.NO_MEMORY, "buffer memory: used up", bytes + " more bytes for this export");
+        return new ExportRefused(
+                Kind.NO_MEMORY, "memory for trace exports: used up", bytes + " more bytes for this export");
     }
 }

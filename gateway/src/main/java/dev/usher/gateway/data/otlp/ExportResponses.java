@@ -85,6 +85,10 @@ public final class ExportResponses {
         }
     }
 
+    public String message() {
+        return joinedMessage;
+    }
+
     public long rejectedSpans() {
         return rejectedSpans;
     }
@@ -103,6 +107,21 @@ public final class ExportResponses {
                         .array();
             }
         };
+    }
+
+    /// The message of a refusal's status in JSON, or else the whole text.
+    public static String jsonMessage(String text) throws IOException {
+        try (var parser = JSON.createParser(text)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                if (parser.nextToken() == JsonToken.VALUE_STRING
+                        && parser.currentName().equals("message")) {
+                    return parser.getText();
+                }
+                parser.skipChildren();
+            }
+        }
+        return text;
     }
 
     private static byte[] inflate(byte[] bytes) throws IOException {

@@ -12,6 +12,7 @@ final class HeldMemory {
     private final MemoryAllowance allowance;
     private final List<ByteBuf> buffers = new ArrayList<>();
     private int takenBytes;
+    private int refusedBytes;
 
     HeldMemory(ByteBufAllocator allocator, MemoryAllowance allowance) {
         this.allocator = allocator;
@@ -21,9 +22,15 @@ final class HeldMemory {
     /// Takes allowance for memory that a library allocates.
     void reserve(int bytes) throws ExportRefused {
         if (!allowance.tryTake(bytes)) {
+            refusedBytes = bytes;
             throw ExportRefused.noMemory(bytes);
         }
         takenBytes += bytes;
+    }
+
+    /// What is held, and what the allowance has refused.
+    long wantedBytes() {
+        return (long) takenBytes + refusedBytes;
     }
 
     /// A direct buffer that cannot grow.

@@ -7,6 +7,9 @@ import static dev.usher.gateway.data.otlp.ExportIndex.SCOPE;
 import static dev.usher.gateway.data.otlp.ExportIndex.SPAN;
 
 import dev.usher.gateway.data.otlp.JsonTokens.Token;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.regex.Pattern;
 
 /// Fills the index from an `ExportTraceServiceRequest` in JSON. *Confined to one event loop.*
 ///
@@ -18,6 +21,8 @@ final class JsonScan implements SplitStage {
     private static final int ENTRY_PRICE = 50;
     private static final int SLICE_BYTES = 16 << 10;
     private static final int ID_DIGITS = 32;
+    private static final int BASE64_ID_DIGITS = 22;
+    private static final Pattern BASE64_ID = Pattern.compile("[-+/\\w]{" + BASE64_ID_DIGITS + "}(==)?");
     private static final ScopeField[] SCOPE_FIELDS = ScopeField.values();
 
     /// Where the scan is in the innermost envelope or span.
@@ -149,9 +154,32 @@ final class JsonScan implements SplitStage {
     }
 
     private void readId(Token token) {
+        wordLength = token == Token.STRING ? tokens.unescape(word) : 0;
+        if (wordLength == ID_DIGITS || !tryReadBase64Id()) {
+            readHexId();
+        }
+    }
+
+    /// OTLP asks for hexadecimal ids, but protobuf's own JSON printers write Base64, of either alphabet.
+    private boolean tryReadBase64Id() {
+        if (wordLength < BASE64_ID_DIGITS) {
+            return false;
+        }
+        var text = new String(word, 0, wordLength);
+        if (!BASE64_ID.matcher(text).matches()) {
+            return false;
+        }
+        var id = ByteBuffer.wrap(
+                Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+        idHigh = id.getLong();
+        idLow = id.getLong();
+        return true;
+    }
+
+    private void readHexId() {
         long high = 0;
         long low = 0;
-        boolean valid = token == Token.STRING && tokens.unescape(word) == ID_DIGITS;
+        boolean valid = wordLength == ID_DIGITS;
         for (int i = 0; valid && i < ID_DIGITS; i++) {
             int digit = JsonTokens.hexDigit(word[i]);
             valid = digit >= 0;

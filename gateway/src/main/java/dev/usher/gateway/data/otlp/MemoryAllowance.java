@@ -6,4 +6,14 @@ public interface MemoryAllowance {
     boolean tryTake(int bytes);
 
     void release(int bytes);
+
+    /// What can be taken while nobody else has any.
+    default long bytesMax() {
+        return Long.MAX_VALUE;
+    }
+
+    /// The allowance for what a library keeps on the heap.
+    default MemoryAllowance heap() {
+        return this;
+    }
 }

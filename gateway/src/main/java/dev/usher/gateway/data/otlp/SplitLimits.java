@@ -26,6 +26,11 @@ public record SplitLimits(int exportBytesMax, int partBytesMax, boolean gzipPart
         requireSize("partBytesMax", partBytesMax);
     }
 
+    /// The least memory that a message needs while its parts are written. Compressed parts may be very small.
+    public static long memoryFor(long messageBytes, boolean gzipParts) {
+        return gzipParts ? messageBytes : 2 * messageBytes;
+    }
+
     private static void requireSize(String name, int bytes) {
         if (bytes < 1 || bytes > BYTES_MAX) {
             throw new IllegalArgumentException(name + ": " + bytes + " (expected: 1.." + BYTES_MAX + ")");

@@ -39,6 +39,9 @@ public final class TraceSplit {
 
     /// Holds the body and the decoder's buffers, and later those of the compression.
     private final HeldMemory scratch;
+    /// Stands for what a decoder keeps on the heap.
+    private final HeldMemory heap;
+
     /// Holds the message and its index.
     private final HeldMemory source;
 
@@ -46,6 +49,7 @@ public final class TraceSplit {
     private final HeldMemory compressedPart;
 
     private final ByteBuf body;
+    private final int bodyBytes;
     private final BytePages message;
     private final ExportIndex index;
     /// The first plan is that of the part in work.
@@ -74,10 +78,12 @@ public final class TraceSplit {
         syntax = format == ExportFormat.JSON ? new JsonEnvelopes() : new ProtobufEnvelopes();
         prefixBytes = format == ExportFormat.GRPC ? GRPC_PREFIX_BYTES : 0;
         scratch = new HeldMemory(allocator, allowance);
+        heap = new HeldMemory(allocator, allowance.heap());
         source = new HeldMemory(allocator, allowance);
         plainPart = new HeldMemory(allocator, allowance);
         compressedPart = new HeldMemory(allocator, allowance);
         this.body = body.slice();
+        bodyBytes = body.capacity();
         scratch.retain(body);
         body.release();
         // One byte more than the limit shows that a stream goes on.
@@ -101,11 +107,28 @@ public final class TraceSplit {
             while (phase != Phase.DONE && budget.isLeft() && stage.advance(budget)) {
                 phase = nextPhase();
             }
-        } catch (ExportRefused | RuntimeException e) {
+        } catch (ExportRefused refused) {
+            long needed = refused.kind() == ExportRefused.Kind.NO_MEMORY ? neededBytes() : 0;
+            release();
+            ExportRefused.requireFit(needed, allowance);
+            throw refused;
+        } catch (RuntimeException e) {
             release();
             throw e;
         }
         return phase == Phase.DONE;
+    }
+
+    /// The least memory that the body and its split need at one time, by what is known so far.
+    private long neededBytes() {
+        long inWork = scratch.wantedBytes() + plainPart.wantedBytes() + compressedPart.wantedBytes();
+        long unwritten = plans.isEmpty()
+                ? message.size()
+                : plans.stream().mapToLong(PartPlanning.Plan::bytes).sum();
+        return bodyBytes
+                + source.wantedBytes()
+                + parts.stream().mapToLong(part -> part.body().capacity()).sum()
+                + Math.max(inWork, limits.gzipParts() ? 0 : unwritten);
     }
 
     /// Passes the parts to the caller, in the order of their Directors. An export without spans has none.
@@ -135,6 +158,7 @@ public final class TraceSplit {
             case DECODING -> {
                 stage.close();
                 scratch.release();
+                heap.release();
                 yield begin(Phase.SCANNING, scan());
             }
             case SCANNING -> begin(Phase.PLANNING, new PartPlanning(index, syntax, limits, plans));
@@ -156,7 +180,8 @@ public final class TraceSplit {
             case IDENTITY -> new IdentityDecoding(body, message, bytesMax);
             case GZIP -> new DeflateDecoding(body, message, bytesMax, true, scratch);
             case ZLIB -> new DeflateDecoding(body, message, bytesMax, false, scratch);
-            case ZSTD -> new ZstdDecoding(body, message, bytesMax, scratch);
+            case ZSTD -> new ZstdDecoding(body, message, bytesMax, heap);
+            case LZ4 -> new Lz4Decoding(body, message, bytesMax);
             case SNAPPY ->
                 SnappyFramesDecoding.isFramed(body)
                         ? new SnappyFramesDecoding(body, message, bytesMax, scratch)
@@ -229,6 +254,7 @@ public final class TraceSplit {
             compression.close();
         }
         scratch.release();
+        heap.release();
         source.release();
         plainPart.release();
         compressedPart.release();

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.tally.HeavyHitters;
 import dev.usher.gateway.data.tally.ListenerTally;
@@ -45,10 +46,11 @@ final class ListenerRecorder {
         clusters = routes.stream().map(RoutingRule::cluster).distinct().toList();
     }
 
-    ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool) {
+    ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool, boolean shortOfMemory) {
         var tally = shared.take();
         var step = reader.read(tally, unit, millis / 1000.0, spool == null ? 0 : spool.bytes());
         step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
+        step = shortOfMemory ? step.withTroubles(Trouble::whileShortOfMemory) : step;
         shared.known.endStep(epochMillis);
         hasDelivered |= step.flow().delivered().bytes() > 0;
         append(steps, step, ListenerFigures.STEPS);

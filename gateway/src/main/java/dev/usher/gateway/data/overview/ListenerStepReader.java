@@ -105,7 +105,7 @@ final class ListenerStepReader {
 
     private static long lostIn(ListenerTally tally) {
         return tally.troubles.entrySet().stream()
-                .filter(each -> each.getKey().lost())
+                .filter(each -> each.getKey().lost() && !each.getKey().code().equals(Trouble.NOT_SPLIT))
                 .mapToLong(each -> each.getValue().all())
                 .sum();
     }

@@ -18,6 +18,7 @@ import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.state.FallbackSwitch;
 import java.time.Duration;
@@ -47,6 +48,7 @@ public final class OverviewRecorder implements GatewayOverview {
 
     private final DataPlaneDependencies shared;
     private final EventLoops loops;
+    private final BufferMemoryMonitor memory;
     private final Map<ListenerName, ListenerContext> listening;
     private final Supplier<List<SpoolBacklog>> spools;
     private final VerdictLog log = new VerdictLog(LOG::log);
@@ -64,7 +66,9 @@ public final class OverviewRecorder implements GatewayOverview {
             DataPlaneDependencies shared,
             EventLoops loops,
             Map<ListenerName, ListenerContext> listening,
-            Supplier<List<SpoolBacklog>> spools) {
+            Supplier<List<SpoolBacklog>> spools,
+            BufferMemoryMonitor memory) {
+        this.memory = memory;
         this.shared = shared;
         this.loops = loops;
         this.listening = listening;
@@ -112,8 +116,11 @@ public final class OverviewRecorder implements GatewayOverview {
                 .collect(Collectors.partitioningBy(spool -> spool.state() == SpoolBacklog.State.ORPHANED));
         var used = byOrphaned.getOrDefault(false, List.of()).stream()
                 .collect(Collectors.toMap(SpoolBacklog::listener, spool -> spool, (one, _) -> one));
+        // A refusal at the very end of a step is tallied in the next one.
+        boolean shortOfMemory = memory.wasShortWithin(ListenerFigures.STEP.plusMillis(millis));
         var figures = new ArrayList<ListenerFigures>();
-        recorders.forEach((name, recorder) -> figures.add(recorder.endStep(millis, epochMillis, used.get(name))));
+        recorders.forEach(
+                (name, recorder) -> figures.add(recorder.endStep(millis, epochMillis, used.get(name), shortOfMemory)));
         figures.removeIf(each -> !listening.containsKey(each.name())
                 && each.steps().stream()
                         .allMatch(

@@ -45,6 +45,10 @@ final class RequestTally {
         long bytes = summary.takeNewBytes(summary.bytesIn());
         if (trouble == null) {
             tally.onServed(summary.source(), summary.token(), 1, bytes);
+            var spans = summary.spans();
+            if (spans != null && spans.takenUnsplit()) {
+                tally.onImpaired(trouble(true, Trouble.NOT_SPLIT, summary), summary.source());
+            }
         } else if (summary.cause() == RejectionCause.NO_ROUTE && !summary.announcesData()) {
             tally.onStray(trouble, summary.source());
         } else {

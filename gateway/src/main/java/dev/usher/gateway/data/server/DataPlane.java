@@ -23,6 +23,7 @@ import dev.usher.gateway.data.limit.OverloadGuard;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.loop.ExportSizeWarning;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.loop.TokenUsageCollector;
 import dev.usher.gateway.data.overview.OverviewRecorder;
@@ -90,7 +91,7 @@ public final class DataPlane {
         this.spools = new Spools(shared.options().spoolOwner(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
         shared.meters().spools(spools::statuses, shared.ticker());
-        this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs);
+        this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs, condition.memory);
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(
                 shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
@@ -116,6 +117,10 @@ public final class DataPlane {
     /// Logs a warning if the limits of the listeners that were started do not fit into the limit of open files.
     public void warnIfOpenFilesAreTooFew() {
         openFiles.warnIfExceededBy(listeners.values());
+    }
+
+    public ExportSizeWarning newExportSizeWarning() {
+        return new ExportSizeWarning(condition.memory);
     }
 
     /// While the start waits for DNS, a pool without Directors does not turn to its fallback.

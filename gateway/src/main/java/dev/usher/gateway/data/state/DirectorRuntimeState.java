@@ -32,7 +32,7 @@ public final class DirectorRuntimeState {
     private volatile @Nullable HeldSpans heldSpans;
 
     /// When a Director last took spans, and for how long it may hold them.
-    private record HeldSpans(long takenNanos, long lingerNanos) {}
+    private record HeldSpans(long sentNanos, long takenNanos, long lingerNanos) {}
 
     DirectorRuntimeState(ClusterName cluster, DirectorName name) {
         this.cluster = cluster;
@@ -84,13 +84,19 @@ public final class DirectorRuntimeState {
     }
 
     /// Notes that it has taken a part of a trace export, which a sampler holds for up to `lingerNanos`.
-    public void recordSpansTaken(long nowNanos, long lingerNanos) {
-        heldSpans = new HeldSpans(nowNanos, lingerNanos);
+    public void recordSpansTaken(long sentNanos, long nowNanos, long lingerNanos) {
+        heldSpans = new HeldSpans(sentNanos, nowNanos, lingerNanos);
     }
 
     public boolean hasTakenSpansSince(long nanos) {
         var held = heldSpans;
         return held != null && held.takenNanos - nanos > 0;
+    }
+
+    /// Whether it has done so, and its last part took less than `limitNanos`.
+    public boolean hasTakenSpansSince(long nanos, long limitNanos) {
+        var held = heldSpans;
+        return held != null && held.takenNanos - nanos >= 0 && held.takenNanos - held.sentNanos < limitNanos;
     }
 
     /// What a drain waits for: the exchanges in flight, and one more while the Director may still hold spans.

@@ -118,6 +118,11 @@ public final class ListenerTally {
         }
     }
 
+    /// Notes a trouble of an exchange that was served whole.
+    public void onImpaired(Trouble trouble, IpAddress source) {
+        addTrouble(trouble, new Trouble.Occurrences(1, 1, source));
+    }
+
     /// Notes a queue whose first message has waited for `ageNanos`.
     public void onQueued(ClusterName cluster, long ageNanos, double fill) {
         if (ageNanos >= HELD_NANOS) {

@@ -10,6 +10,8 @@ import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The Directors of an event loop's services, for the parts of trace exports. *Confined to one event loop.*
@@ -38,7 +40,7 @@ record ServiceTraceDirectors(
     }
 
     @Override
-    public RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner) {
+    public RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner, Consumer<Runnable> onFailure) {
         return new RequestDispatcher() {
             @Override
             public void connectUpstream(HttpExchange part) {
@@ -52,7 +54,7 @@ record ServiceTraceDirectors(
 
             @Override
             public void onDirectorFailure(InFlightSlot slot, String reason) {
-                reports.onDirectorFailure(slot, reason);
+                onFailure.accept(() -> reports.onDirectorFailure(slot, reason));
             }
 
             @Override
@@ -72,6 +74,14 @@ record ServiceTraceDirectors(
         @Override
         public @Nullable DirectorRuntimeState director(int index) {
             return splits ? service.rotation().cluster().directorState(index) : null;
+        }
+
+        @Override
+        public List<DirectorRuntimeState> directors() {
+            return IntStream.range(0, Long.SIZE)
+                    .filter(index -> (owners >>> index & 1) != 0)
+                    .mapToObj(service.rotation().cluster()::directorState)
+                    .toList();
         }
     }
 }

@@ -2511,7 +2511,7 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped or abandoned"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, not_split or abandoned"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
         gateways: {type: array, items: {type: string}, description: "Those that find it; the figures of a problem are those of the first"}

@@ -384,7 +384,8 @@ class HealthMonitorTest {
     void aDrainingDirectorCountsAsBusyUntilItsSpansHaveLingered() {
         var directors = SampleClusters.directors(2);
         pass(1);
-        state(1).recordSpansTaken(time.nanos(), Duration.ofMillis(300).toNanos());
+        state(1).recordSpansTaken(
+                        time.nanos(), time.nanos(), Duration.ofMillis(300).toNanos());
         assertThat(monitor.directorStatuses().getFirst().inFlight()).isZero();
         var draining = directors
                 .getFirst()

@@ -16,6 +16,7 @@ import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -151,7 +152,10 @@ public record ReferenceReading(List<PlacedSpan> spans, int emptyEnvelopes) {
             if (List.of("traceId", "trace_id").contains(member.getKey())) {
                 id = member.getValue() instanceof String text && text.matches("[0-9a-fA-F]{32}")
                         ? ByteString.copyFrom(HexFormat.of().parseHex(text))
-                        : ByteString.EMPTY;
+                        : member.getValue() instanceof String other && other.matches("[-+/\\w]{22}(==)?")
+                                ? ByteString.copyFrom(Base64.getUrlDecoder()
+                                        .decode(other.replace('+', '-').replace('/', '_')))
+                                : ByteString.EMPTY;
             }
         }
         return id;

@@ -4,6 +4,7 @@ import static dev.usher.gateway.data.otlp.WireBytes.join;
 
 import dev.usher.gateway.testkit.traces.ExportBodies;
 import io.airlift.compress.Compressor;
+import io.airlift.compress.lz4.Lz4Compressor;
 import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.zstd.ZstdCompressor;
 import io.airlift.compress.zstd.ZstdOutputStream;
@@ -29,7 +30,9 @@ public enum SenderCompression {
     ZSTD_STREAM(BodyEncoding.ZSTD),
     ZSTD_FRAMES(BodyEncoding.ZSTD),
     SNAPPY_BLOCK(BodyEncoding.SNAPPY),
-    SNAPPY_FRAMED(BodyEncoding.SNAPPY);
+    SNAPPY_FRAMED(BodyEncoding.SNAPPY),
+    LZ4(BodyEncoding.LZ4),
+    LZ4_FRAMES(BodyEncoding.LZ4);
 
     public final BodyEncoding encoding;
 
@@ -52,6 +55,8 @@ public enum SenderCompression {
             case ZSTD_FRAMES -> ZSTD.inTwoPieces(plain, HexFormat.of().parseHex("532a4d1802000000abcd"));
             case SNAPPY_BLOCK -> block(new SnappyCompressor(), plain);
             case SNAPPY_FRAMED -> snappyFrames(plain);
+            case LZ4 -> lz4Frame(block(new Lz4Compressor(), plain));
+            case LZ4_FRAMES -> LZ4.inTwoPieces(plain, HexFormat.of().parseHex("532a4d1802000000abcd"));
         };
     }
 
@@ -74,6 +79,11 @@ public enum SenderCompression {
     private static byte[] block(Compressor compressor, byte[] plain) {
         var out = new byte[compressor.maxCompressedLength(plain.length)];
         return Arrays.copyOf(out, compressor.compress(plain, 0, plain.length, out, 0, out.length));
+    }
+
+    private static byte[] lz4Frame(byte[] block) {
+        var size = HexFormat.of().toHexDigits(Integer.reverseBytes(block.length));
+        return join(HexFormat.of().parseHex("04224d18607073" + size), block, new byte[4]);
     }
 
     private static byte[] snappyFrames(byte[] plain) {

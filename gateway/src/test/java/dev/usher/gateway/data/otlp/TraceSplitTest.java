@@ -204,7 +204,7 @@ class TraceSplitTest {
                 .containsOnly(BodyEncoding.values());
         assertThat(BodyEncoding.of(format, null)).isEqualTo(BodyEncoding.IDENTITY);
         assertThat(BodyEncoding.of(format, "GZip")).isEqualTo(BodyEncoding.GZIP);
-        assertThat(BodyEncoding.of(format, "lz4")).isNull();
+        assertThat(BodyEncoding.of(format, "br")).isNull();
         assertThat(BodyEncoding.of(format, "gzip, gzip")).isNull();
     }
 

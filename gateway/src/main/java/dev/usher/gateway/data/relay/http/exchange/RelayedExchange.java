@@ -435,6 +435,10 @@ public abstract class RelayedExchange {
         return context.loop().lastNanos();
     }
 
+    public long epochMillis() {
+        return context.loop().ticker.epochMillis();
+    }
+
     /// The exact time where it is used: for the access log, and for exchanges that end otherwise than by a response.
     long now() {
         var loop = context.loop();

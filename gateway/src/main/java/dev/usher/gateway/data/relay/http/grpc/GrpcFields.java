@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// Reads and writes the header fields of a gRPC call: its status and its deadline. *Stateless.*
 public final class GrpcFields {
     private static final byte[] STATUS = HttpCharacters.bytes("grpc-status:");
-    private static final Pattern PUSHBACK = Pattern.compile("(?md)^grpc-retry-pushback-ms: ?\\d");
+    private static final Pattern PUSHBACK = Pattern.compile("(?md)^grpc-retry-pushback-ms: ?(\\d{1,15})");
 
-    /// Takes only whole groups of base64, so that decoding cannot fail. The last bytes are never a type's name.
-    private static final Pattern DETAILS = Pattern.compile("(?md)^grpc-status-details-bin: ?((?:[A-Za-z0-9+/]{4})*+)");
+    /// Takes only what is valid base64, so that decoding cannot fail.
+    private static final Pattern DETAILS =
+            Pattern.compile("(?md)^grpc-status-details-bin: ?((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2,3})?)");
 
     private GrpcFields() {}
 
@@ -72,11 +73,16 @@ public final class GrpcFields {
     }
 
     private static boolean namesTimeToWait(String lines) {
+        return waitMillis(lines) >= 0;
+    }
+
+    /// How long these fields ask the client to wait; negative if they do not say.
+    public static long waitMillis(String lines) {
+        var pushback = PUSHBACK.matcher(lines);
         var details = DETAILS.matcher(lines);
-        return PUSHBACK.matcher(lines).find()
-                || details.find()
-                        && new String(Base64.getDecoder().decode(details.group(1)), StandardCharsets.ISO_8859_1)
-                                .contains("google.rpc.RetryInfo");
+        return Math.max(
+                pushback.find() ? Long.parseLong(pushback.group(1)) : -1,
+                details.find() ? RpcStatus.waitMillis(Base64.getDecoder().decode(details.group(1))) : -1);
     }
 
     /// Statuses have at most two digits.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record ErrorResponse(int status, String title, Map<String, String> fields, byte[] body) {
 
     private static final int RETRY_AFTER_SPREAD_SECONDS = 3;
-    private static final Pattern UNSAFE = Pattern.compile("[\"\\\\%]");
+    private static final Pattern UNSAFE = Pattern.compile("[\"\\\\%]|[^ -~]");
 
     /// Status and explanation for each cause with a response. The connection is closed without one for all
     /// others, and where no request was read, as at a connection limit.

@@ -3,10 +3,12 @@ package dev.usher.gateway.data.relay.http.message;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnknownFieldSet;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /// A rejection as a `google.rpc.Status`, which gRPC and OTLP/HTTP use: a code, and when to try again where that makes
 /// sense. Telemetry exporters drop their data for other codes, and for RESOURCE_EXHAUSTED without RetryInfo.
@@ -66,6 +68,32 @@ public final class RpcStatus {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    /// The message of a Director's `google.rpc.Status`.
+    public static String message(byte[] status) throws IOException {
+        return ByteString.copyFrom(values(status, 2)).toStringUtf8();
+    }
+
+    /// The delay in the `RetryInfo` of a Director's `google.rpc.Status`; negative if it has none or cannot be read.
+    public static long waitMillis(byte[] status) {
+        try {
+            for (var bytes : values(status, 3)) {
+                var detail = Any.parseFrom(bytes);
+                if (detail.getTypeUrl().equals(RETRY_INFO)) {
+                    var delay = com.google.protobuf.Duration.parseFrom(
+                            ByteString.copyFrom(values(detail.getValue().toByteArray(), 1)));
+                    return Math.clamp(delay.getSeconds(), 0, Integer.MAX_VALUE) * 1000L + delay.getNanos() / 1_000_000;
+                }
+            }
+            return -1;
+        } catch (IOException _) {
+            return -1;
+        }
+    }
+
+    private static List<ByteString> values(byte[] message, int field) throws IOException {
+        return UnknownFieldSet.parseFrom(message).getField(field).getLengthDelimitedList();
     }
 
     private static Any retryInfo(int seconds) throws IOException {

@@ -2,14 +2,17 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,36 @@ record DirectorAnswer(
 
     String describe() {
         return "answered " + (grpcStatus == null ? Integer.toString(head.status) : "gRPC status " + grpcStatus);
+    }
+
+    String describeWithReason() {
+        return describe() + AnswerReason.suffix(AnswerReason.of(this));
+    }
+
+    /// How long the Director asks senders to wait; negative if it does not say.
+    long waitMillis(long epochMillis) {
+        if (grpcStatus != null) {
+            return GrpcFields.waitMillis(fields());
+        }
+        var value = field("retry-after");
+        if (value.matches("\\d{1,12}")) {
+            return TimeUnit.SECONDS.toMillis(Long.parseLong(value));
+        }
+        var date = DateFormatter.parseHttpDate(value);
+        return date == null ? -1 : Math.max(0, date.toInstant().toEpochMilli() - epochMillis);
+    }
+
+    /// The first value in the head or the trailer; empty if there is none.
+    String field(String name) {
+        return fields().lines()
+                .filter(line -> line.regionMatches(true, 0, name + ":", 0, name.length() + 1))
+                .map(line -> line.substring(name.length() + 1).strip())
+                .findFirst()
+                .orElse("");
+    }
+
+    private String fields() {
+        return lines(true) + new String(trailer, StandardCharsets.ISO_8859_1);
     }
 
     /// A success with this body.

@@ -6,10 +6,12 @@ import dev.usher.gateway.data.otlp.BodyEncoding;
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.otlp.ExportRefused;
 import dev.usher.gateway.data.otlp.SplitLimits;
+import dev.usher.gateway.data.otlp.TracePart;
 import dev.usher.gateway.data.otlp.TraceSplit;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,10 +38,12 @@ final class ExportDelivery {
     private static final int SMALL_PART_BYTES = 256 << 10;
 
     private final HttpExchange exchange;
+    private final ExportHeaders headers;
     private final ExportFormat format;
     private final TraceDirectors directors;
     private final SplitQueue queue;
     private final ExportOutcome outcome;
+    private final PendingFailures failures = new PendingFailures();
 
     /// Whatever has a buffer is in one of these two, until [#release].
     private final List<Split> splits = new ArrayList<>(1);
@@ -48,20 +52,28 @@ final class ExportDelivery {
     private boolean released;
 
     /// Spans that are being divided among the Directors of `ranking`.
-    private record Split(Spans spans, TraceDirectors.Ranking ranking, SplitLimits limits, TraceSplit work) {}
+    ///
+    /// @param erred the request whose internal error they follow; null if there was none
+    private record Split(
+            Spans spans,
+            TraceDirectors.Ranking ranking,
+            SplitLimits limits,
+            TraceSplit work,
+            @Nullable PartRequest erred) {}
 
-    ExportDelivery(HttpExchange exchange, ExportFormat format, TraceDirectors directors, SplitQueue queue) {
+    ExportDelivery(HttpExchange exchange, ExportHeaders headers, TraceDirectors directors, SplitQueue queue) {
         this.exchange = exchange;
-        this.format = format;
+        this.headers = headers;
+        this.format = headers.format();
         this.directors = directors;
         this.queue = queue;
         this.outcome = new ExportOutcome(exchange, format);
     }
 
     /// Takes over the sender's complete body, with its memory.
-    void start(ByteBuf body, BodyEncoding encoding) {
-        var whole = Spans.ofSender(body, encoding, routed().fallbackFrom() != null);
-        if (!trySplit(whole)) {
+    void start(ByteBuf body) {
+        var whole = Spans.ofSender(body, headers.encoding(), routed().fallbackFrom() != null);
+        if (!trySplit(whole, null)) {
             whole.release(queue.memory);
             refuse(RejectionCause.NO_HEALTHY_DIRECTOR, "the last Director left while the export arrived");
         }
@@ -93,18 +105,18 @@ final class ExportDelivery {
     }
 
     /// Takes over `given`, unless neither the service nor its fallback has a Director left for them.
-    private boolean trySplit(Spans given) {
+    private boolean trySplit(Spans given, @Nullable PartRequest erred) {
         var spans = given.at(routed());
         var ranking = directors.rank(routed(), spans.failed());
         if (ranking == null) {
-            return exchange.tryFallBack() && trySplit(spans);
+            return exchange.tryFallBack() && trySplit(spans, null);
         }
         var settings = routed().cluster().traces(routed().service());
         var limits = new SplitLimits(settings.exportBytesMax(), settings.partBytesMax(), settings.gzip());
         var allocator = exchange.client().allocator();
         var work = new TraceSplit(
                 format, spans.encoding(), spans.body().retain(), limits, ranking, allocator, queue.memory);
-        var split = new Split(spans, ranking, limits, work);
+        var split = new Split(spans, ranking, limits, work, erred);
         splits.add(split);
         queue.firstStep(task(() -> advance(split)));
         return true;
@@ -112,36 +124,69 @@ final class ExportDelivery {
 
     private void advance(Split split) {
         try {
-            if (!split.work.step()) {
+            if (headers.unsupported() != null) {
+                outcome.onUnreadable(RejectionCause.EXPORT_UNSUPPORTED, headers.unsupported());
+                sendWhole(split);
+            } else if (split.work.step()) {
+                sendParts(split, split.work.takeParts());
+            } else {
                 queue.inTurn(task(() -> advance(split)));
-                return;
             }
-            var parts = split.work.takeParts();
-            if (split.spans.count() == 0) {
-                outcome.onSplit(parts);
-            }
-            var encoding = split.limits.gzipParts() ? BodyEncoding.GZIP : BodyEncoding.IDENTITY;
-            int first = requests.size();
-            for (var part : parts) {
-                requests.add(new PartRequest(
-                        exchange, format, split.spans.part(part, encoding), split.ranking.director(part.director())));
-            }
-            requests.subList(first, requests.size()).forEach(this::send);
         } catch (ExportRefused refused) {
             // Only the sender's own body can be at fault.
-            var cause = split.spans.count() > 0 ? RejectionCause.OVERLOADED : causeOf(refused);
-            outcome.onUndelivered(cause, String.valueOf(refused.getMessage()), null);
+            var kind = split.spans.isSendersBody() ? refused.kind() : ExportRefused.Kind.NO_MEMORY;
+            var detail = String.valueOf(refused.getMessage());
+            if (kind == ExportRefused.Kind.MALFORMED) {
+                outcome.onUnreadable(RejectionCause.EXPORT_MALFORMED, detail);
+                sendWhole(split);
+            } else {
+                outcome.onUndelivered(
+                        kind == ExportRefused.Kind.TOO_LARGE
+                                ? RejectionCause.EXPORT_TOO_LARGE
+                                : RejectionCause.OVERLOADED,
+                        detail,
+                        null);
+                end(split).release(queue.memory);
+            }
         }
-        splits.removeIf(each -> each.work.equals(split.work));
-        release(split);
     }
 
-    private static RejectionCause causeOf(ExportRefused refused) {
-        return switch (refused.kind()) {
-            case MALFORMED -> RejectionCause.EXPORT_MALFORMED;
-            case TOO_LARGE -> RejectionCause.EXPORT_TOO_LARGE;
-            case NO_MEMORY -> RejectionCause.OVERLOADED;
-        };
+    /// One bad span makes a Collector answer a whole part with an internal error. So the smaller parts go to that
+    /// Director
+    /// again, and only a part that it has refused as it is moves on.
+    private void sendParts(Split split, List<TracePart> parts) {
+        if (parts.isEmpty()) {
+            sendWhole(split);
+            return;
+        }
+        if (split.spans.isSendersBody()) {
+            outcome.onSplit(parts);
+        }
+        var encoding = split.limits.gzipParts() ? BodyEncoding.GZIP : BodyEncoding.IDENTITY;
+        var erred = parts.size() > 1 ? split.erred : null;
+        int first = requests.size();
+        for (var part : parts) {
+            var spans = (erred == null ? split.spans : erred.spans).part(part, encoding);
+            var owner = erred == null ? split.ranking.director(part.director()) : erred.owner;
+            requests.add(new PartRequest(exchange, format, spans, owner));
+        }
+        end(split).release(queue.memory);
+        requests.subList(first, requests.size()).forEach(this::send);
+    }
+
+    /// Only a Director knows whether it takes a body in which the splitter finds no spans. It is the Director of the
+    /// spans without a trace id, so that a trace in several such exports stays whole.
+    private void sendWhole(Split split) {
+        var owner = split.ranking.director(split.ranking.directorOf(0, 0));
+        requests.add(new PartRequest(exchange, format, end(split), owner));
+        send(requests.getLast());
+    }
+
+    /// Passes the spans of `split` to the caller.
+    private Spans end(Split split) {
+        splits.removeIf(each -> each.work.equals(split.work));
+        split.work.release();
+        return split.spans;
     }
 
     /// Writing a large part takes as long as a step of a split.
@@ -154,7 +199,10 @@ final class ExportDelivery {
     }
 
     private void sendNow(PartRequest request) {
-        request.send(directors.dispatcherFor(request.owner), ended -> queue.afterEvent(task(() -> onEnded(ended))));
+        request.send(
+                directors.dispatcherFor(request.owner, count -> failures.add(request.owner, count)),
+                outcome.mayHaveSpans(),
+                ended -> queue.afterEvent(task(() -> onEnded(ended))));
     }
 
     private void onEnded(PartRequest request) {
@@ -163,7 +211,10 @@ final class ExportDelivery {
         int count = request.spans.count();
         boolean goesOn = false;
         switch (answer == null ? DirectorAnswer.Meaning.FAILED : answer.meaning()) {
-            case ACCEPTED -> outcome.onAccepted(count, Objects.requireNonNull(answer), director);
+            case ACCEPTED -> {
+                request.spans.failed().forEach(failures::countAgainst);
+                outcome.onAccepted(count, Objects.requireNonNull(answer), director);
+            }
             case THROTTLED -> outcome.onThrottled(Objects.requireNonNull(answer), director);
             case REFUSED -> outcome.onRefused(count, Objects.requireNonNull(answer), director);
             case FAILED, ERROR -> goesOn = onFailed(request);
@@ -187,7 +238,9 @@ final class ExportDelivery {
             outcome.onPossiblyDuplicated(request.spans.count());
         }
         var cause = Objects.requireNonNullElse(summary.cause(), RejectionCause.DIRECTOR_RESET);
-        var detail = answer == null ? Objects.requireNonNullElse(summary.detail(), cause.code()) : answer.describe();
+        var detail = answer == null
+                ? Objects.requireNonNullElse(summary.detail(), cause.code())
+                : answer.describeWithReason();
         if (goesOn) {
             outcome.onSentAgain(Objects.requireNonNull(request.owner), detail);
         } else {
@@ -213,8 +266,10 @@ final class ExportDelivery {
             send(again);
             return true;
         }
-        var spans = request.spans.without(owner, request.wasSent());
-        return spans.broken() < BROKEN_MAX && trySplit(spans);
+        var spans = request.spans.without(List.of(owner), request.wasSent()).without(request.alsoSlow, false);
+        var answer = request.answer();
+        boolean erred = answer != null && answer.meaning() == DirectorAnswer.Meaning.ERROR;
+        return spans.broken() < BROKEN_MAX && trySplit(spans, erred ? request : null);
     }
 
     /// A limit of the gateway or of the Director moves no trace.
@@ -246,15 +301,24 @@ final class ExportDelivery {
             long waited = now - request.startedNanos;
             if (waited >= PATIENCE_NANOS_MIN && request.spans.broken() == 0) {
                 long patience = patienceNanos();
-                if (waited >= patience
-                        && !owner.hasTakenSpansSince(now - patience)
-                        && directors.rank(
-                                        routed(),
-                                        request.spans.without(owner, true).failed())
-                                != null) {
-                    request.exchange().onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
+                if (waited >= patience && !owner.hasTakenSpansSince(now - patience)) {
+                    moveToFasterDirectors(request, owner, patience);
                 }
             }
+        }
+    }
+
+    /// All Directors can be slow together, and a move would then only repeat the spans.
+    private void moveToFasterDirectors(PartRequest request, DirectorRuntimeState owner, long patienceNanos) {
+        var ranking = directors.rank(
+                routed(), request.spans.without(List.of(owner), true).failed());
+        var others = ranking == null ? List.<DirectorRuntimeState>of() : ranking.directors();
+        var slow = others.stream()
+                .filter(other -> !other.hasTakenSpansSince(request.startedNanos, patienceNanos))
+                .toList();
+        if (slow.size() < others.size()) {
+            request.alsoSlow = slow;
+            request.exchange().onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
         }
     }
 
@@ -272,21 +336,18 @@ final class ExportDelivery {
     /// Ends what is left, and notes in the exchange what has become of its spans.
     void release() {
         released = true;
-        splits.forEach(this::release);
-        splits.clear();
+        List.copyOf(splits).forEach(split -> end(split).release(queue.memory));
         boolean timedOut = exchange.summary().cause() == RejectionCause.DIRECTOR_TIMEOUT;
         for (var request : requests) {
             if (request.abandon(timedOut)) {
                 outcome.onPossiblyDuplicated(request.spans.count());
             }
+            if (timedOut) {
+                failures.countAgainst(request.owner);
+            }
             request.spans.release(queue.memory);
         }
         requests.clear();
         exchange.summary().setSpans(outcome.counts());
-    }
-
-    private void release(Split split) {
-        split.work.release();
-        split.spans.release(queue.memory);
     }
 }

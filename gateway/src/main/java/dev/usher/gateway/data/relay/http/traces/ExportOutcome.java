@@ -33,6 +33,9 @@ final class ExportOutcome {
     private @Nullable Problem refusal;
     private @Nullable Problem undelivered;
 
+    /// Why the export goes whole to a Director, which is also the answer if that Director refuses it.
+    private @Nullable Problem unreadable;
+
     /// @param answer null if the gateway answers with `cause`
     private record Problem(
             @Nullable DirectorRuntimeState director,
@@ -51,27 +54,48 @@ final class ExportOutcome {
         first.forEach(part -> spans += part.spans());
     }
 
+    void onUnreadable(RejectionCause cause, String detail) {
+        unreadable = new Problem(null, null, cause, detail);
+    }
+
+    boolean mayHaveSpans() {
+        return spans > 0 || unreadable != null;
+    }
+
     void onAccepted(int count, DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
         long before = responses.rejectedSpans();
         responses.addSuccess(Unpooled.wrappedBuffer(answer.body()));
-        long refused = Math.min(count, responses.rejectedSpans() - before);
-        delivered += count - refused;
+        long stated = responses.rejectedSpans() - before;
+        long refused = unreadable == null ? Math.min(count, stated) : stated;
+        delivered += Math.max(0, count - refused);
         rejected += refused;
         accepted = answer;
         if (refused > 0 && refusal == null) {
-            refusal = new Problem(director, answer, RejectionCause.DIRECTOR_RESET, "answered with partial_success");
+            refusal = new Problem(
+                    director,
+                    answer,
+                    RejectionCause.DIRECTOR_RESET,
+                    "answered with partial_success" + AnswerReason.suffix(responses.message()));
         }
     }
 
     void onRefused(int count, DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
         rejected += count;
-        responses.addRejected(count, "a Director " + answer.describe());
-        refusal = new Problem(director, answer, RejectionCause.DIRECTOR_RESET, answer.describe());
+        var detail = answer.describeWithReason();
+        responses.addRejected(count, "a Director " + detail);
+        refusal = unreadable == null
+                ? new Problem(director, answer, RejectionCause.DIRECTOR_RESET, detail)
+                : new Problem(director, null, unreadable.cause, unreadable.detail + "; a Director " + detail);
     }
 
-    /// The Director's own answer says for how long the sender should wait, so it comes before other problems.
+    /// The Director's own answer says for how long the sender should wait, so it comes before other problems. The
+    /// longest wait suits all Directors.
     void onThrottled(DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
-        undelivered = new Problem(director, answer, RejectionCause.OVERLOADED, answer.describe());
+        var earlier = undelivered == null ? null : undelivered.answer;
+        long now = exchange.epochMillis();
+        if (earlier == null || answer.waitMillis(now) > earlier.waitMillis(now)) {
+            undelivered = new Problem(director, answer, RejectionCause.OVERLOADED, answer.describeWithReason());
+        }
     }
 
     void onUndelivered(RejectionCause cause, String detail, @Nullable DirectorRuntimeState director) {
@@ -96,7 +120,7 @@ final class ExportOutcome {
         var problem = undelivered == null ? refusal : undelivered;
         var split = spans + " spans in " + parts + (parts == 1 ? " part" : " parts");
         if (problem == null) {
-            summary.setDetail(split + lastRetry);
+            summary.setDetail((unreadable == null ? split : "not split: " + unreadable.detail) + lastRetry);
         } else {
             summary.setDirector(problem.director);
             summary.setDetail(
@@ -126,7 +150,7 @@ final class ExportOutcome {
             // The sender learns the real reason, such as a wrong path or credential.
             return refusal.answer;
         }
-        return accepted != null && responses.isFullSuccess() && !accepted.isCompressed()
+        return accepted != null && (parts == 0 || responses.isFullSuccess() && !accepted.isCompressed())
                 ? accepted
                 : DirectorAnswer.success(format, responses.body(), accepted);
     }
@@ -138,7 +162,7 @@ final class ExportOutcome {
     /// A sender without a final answer repeats the delivered spans too.
     SpanCounts counts() {
         return answeredFinally
-                ? new SpanCounts(delivered, rejected, 0, possiblyDuplicated)
-                : new SpanCounts(delivered, 0, spans - delivered, possiblyDuplicated + delivered);
+                ? new SpanCounts(delivered, rejected, 0, possiblyDuplicated, unreadable != null)
+                : new SpanCounts(delivered, 0, spans - delivered, possiblyDuplicated + delivered, false);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt to send one part of a trace export. It keeps the response, and leaves the part's body to its caller.
@@ -27,16 +28,14 @@ final class PartRequest extends OwnRequest {
     private static final byte[] HTTP_GZIP = HttpCharacters.bytes("Content-Encoding: gzip\r\n");
     private static final byte[] GRPC_GZIP = HttpCharacters.bytes("grpc-encoding: gzip\r\n");
 
-    /// The sender's fields that describe its own body, or would let a Director compress its answer.
-    private static final List<String> NOT_FOR_PARTS = List.of(
-            "content-encoding",
-            "grpc-encoding",
-            "accept-encoding",
-            "grpc-accept-encoding",
-            "content-md5",
-            "content-digest",
-            "digest",
-            "trailer");
+    /// The sender's fields that would let a Director compress its answer, or announce what is not passed on.
+    private static final List<String> NOT_FOR_DIRECTORS = List.of("accept-encoding", "grpc-accept-encoding", "trailer");
+
+    /// The same with the fields that describe the sender's own body.
+    private static final List<String> NOT_FOR_PARTS = Stream.concat(
+                    NOT_FOR_DIRECTORS.stream(),
+                    Stream.of("content-encoding", "grpc-encoding", "content-md5", "content-digest", "digest"))
+            .toList();
 
     final Spans spans;
 
@@ -44,6 +43,9 @@ final class PartRequest extends OwnRequest {
     final @Nullable DirectorRuntimeState owner;
 
     long startedNanos;
+
+    /// Set when the part is given up for its delay: the other Directors that would do no better.
+    List<DirectorRuntimeState> alsoSlow = List.of();
     private final HttpExchange export;
     private final ExportFormat format;
     private boolean started;
@@ -64,15 +66,18 @@ final class PartRequest extends OwnRequest {
     }
 
     /// @param done called once when it has ended, now or later
-    void send(RequestDispatcher dispatcher, Consumer<PartRequest> done) {
+    void send(RequestDispatcher dispatcher, boolean mayHaveSpans, Consumer<PartRequest> done) {
         var head = create(export.requestHead(), dispatcher, _ -> {
-                    onEnded();
+                    if (mayHaveSpans) {
+                        recordSpansTaken();
+                    }
                     done.accept(this);
                 })
                 .requestHead();
+        var withheld = spans.isSendersBody() ? NOT_FOR_DIRECTORS : NOT_FOR_PARTS;
         for (int i = 0; i < head.fieldCount; i++) {
-            for (int name = 0; name < NOT_FOR_PARTS.size(); name++) {
-                head.withheld[i] |= head.nameIs(i, NOT_FOR_PARTS.get(name));
+            for (int name = 0; name < withheld.size(); name++) {
+                head.withheld[i] |= head.nameIs(i, withheld.get(name));
             }
         }
         int bytes = spans.body().readableBytes();
@@ -80,7 +85,9 @@ final class PartRequest extends OwnRequest {
             head.chunked = false;
             head.contentLength = bytes;
         }
-        head.ownLine = spans.encoding() != BodyEncoding.GZIP ? null : head.isGrpc ? GRPC_GZIP : HTTP_GZIP;
+        head.ownLine = spans.isSendersBody() || spans.encoding() != BodyEncoding.GZIP
+                ? null
+                : head.isGrpc ? GRPC_GZIP : HTTP_GZIP;
         head.encoded = null;
         started = true;
         startedNanos = export.lastNanos();
@@ -178,11 +185,11 @@ final class PartRequest extends OwnRequest {
     }
 
     /// Runs while the part still counts as in flight, so that a drain always sees the part or its spans.
-    private void onEnded() {
+    private void recordSpansTaken() {
         if (owner != null && answer != null && answer.meaning() == DirectorAnswer.Meaning.ACCEPTED) {
             var linger =
                     exchange().authenticated().routed().cluster().balancing().drainLinger();
-            owner.recordSpansTaken(export.lastNanos(), linger.toNanos());
+            owner.recordSpansTaken(startedNanos, export.lastNanos(), linger.toNanos());
         }
     }
 }

@@ -33,12 +33,16 @@ record Spans(
         return new Spans(part.body(), partEncoding, part.spans(), failed, broken, false, atFallback);
     }
 
+    boolean isSendersBody() {
+        return count == 0;
+    }
+
     Spans again() {
         return new Spans(body, encoding, count, failed, broken, true, atFallback);
     }
 
-    Spans without(DirectorRuntimeState director, boolean hasGotThem) {
-        var more = Stream.concat(failed.stream(), Stream.of(director)).toList();
+    Spans without(List<DirectorRuntimeState> directors, boolean hasGotThem) {
+        var more = Stream.concat(failed.stream(), directors.stream()).toList();
         return new Spans(body, encoding, count, more, hasGotThem ? broken + 1 : broken, false, atFallback);
     }
 

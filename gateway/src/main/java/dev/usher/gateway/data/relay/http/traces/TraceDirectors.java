@@ -6,6 +6,7 @@ import dev.usher.gateway.data.otlp.TraceRouter;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the Directors for the parts of a trace export.
@@ -16,6 +17,8 @@ public interface TraceDirectors {
         /// Null if the service does not split traces, so that any of its Directors may get the part.
         @Nullable
         DirectorRuntimeState director(int index);
+
+        List<DirectorRuntimeState> directors();
     }
 
     /// Among the Directors that can take traces now, without `failed`; null if there is none.
@@ -23,7 +26,9 @@ public interface TraceDirectors {
     Ranking rank(RoutedExchange routed, List<DirectorRuntimeState> failed);
 
     /// Connects the exchange of a part to `owner`, or to any Director if that is null.
-    RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner);
+    ///
+    /// @param onFailure gets the action that counts a failure of the exchange towards its Director's ejection
+    RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner, Consumer<Runnable> onFailure);
 
     ListenerTimeouts timeouts();
 }

@@ -4,11 +4,12 @@ import static dev.usher.gateway.core.config.listener.IngestProtocol.GRPC_TRACES_
 import static dev.usher.gateway.core.config.listener.IngestProtocol.HTTP_TRACES_PATH;
 import static dev.usher.gateway.data.otlp.ExportFormat.GRPC_PREFIX_BYTES;
 
+import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.otlp.ExportRefused;
 import dev.usher.gateway.data.otlp.MemoryAllowance;
+import dev.usher.gateway.data.otlp.SplitLimits;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
@@ -16,8 +17,6 @@ import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Takes the body of a trace export in place of a Director, and hands it to an [ExportDelivery] when it is complete.
 /// Nothing is sent before that. *Confined to one event loop.*
@@ -31,17 +30,17 @@ public final class TraceExport implements DirectorStream {
     private final HttpExchange exchange;
     private final ExportDelivery delivery;
     private final MemoryAllowance memory;
-    private final BodyEncoding encoding;
+
     private final int bodyBytesMax;
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
     private boolean collecting = true;
 
-    private TraceExport(HttpExchange exchange, ExportDelivery delivery, MemoryAllowance memory, BodyEncoding encoding) {
+    private TraceExport(HttpExchange exchange, ExportDelivery delivery, MemoryAllowance memory) {
         this.exchange = exchange;
         this.delivery = delivery;
         this.memory = memory;
-        this.encoding = encoding;
-        this.bodyBytesMax = exportBytesMax() + (exchange.requestHead().isGrpc ? GRPC_PREFIX_BYTES : 0);
+
+        this.bodyBytesMax = settings().exportBytesMax() + (exchange.requestHead().isGrpc ? GRPC_PREFIX_BYTES : 0);
     }
 
     /// Whether the sender or the Director takes the request for an OTLP trace export, also below a prefix.
@@ -57,29 +56,11 @@ public final class TraceExport implements DirectorStream {
         return path.endsWith(HTTP_TRACES_PATH) || path.endsWith(HTTP_TRACES_PATH + "/");
     }
 
-    /// Takes over an export that waits for a Director, or rejects it if its head shows that it cannot be split.
+    /// Takes over an export that waits for a Director, or rejects it if its head shows that it is too large.
     public static void start(HttpExchange exchange, TraceDirectors directors, SplitQueue queue) {
         var head = exchange.requestHead();
-        var format = ExportFormat.ofContentType(Objects.requireNonNullElse(values(head, "content-type"), ""));
-        if (format == null
-                || head.isGrpc != (format == ExportFormat.GRPC)
-                || head.isGrpc != head.pathEndsWith(GRPC_TRACES_PATH)) {
-            var expected = head.pathEndsWith(GRPC_TRACES_PATH)
-                    ? "application/grpc, by HTTP/2"
-                    : "application/x-protobuf or application/json";
-            exchange.reject(RejectionCause.EXPORT_UNSUPPORTED, "content-type: unknown (expected: " + expected + ")");
-            return;
-        }
-        var field = head.isGrpc ? "grpc-encoding" : "content-encoding";
-        var encoding = BodyEncoding.of(format, values(head, field));
-        if (encoding == null) {
-            exchange.reject(
-                    RejectionCause.EXPORT_UNSUPPORTED,
-                    field + ": unknown (expected: one of " + BodyEncoding.accepted(format) + ")");
-            return;
-        }
         var export = new TraceExport(
-                exchange, new ExportDelivery(exchange, format, directors, queue), queue.memory, encoding);
+                exchange, new ExportDelivery(exchange, ExportHeaders.of(head), directors, queue), queue.memory);
         if (head.contentLength > export.bodyBytesMax) {
             exchange.reject(RejectionCause.EXPORT_TOO_LARGE, export.sizeProblem());
         } else {
@@ -87,22 +68,13 @@ public final class TraceExport implements DirectorStream {
         }
     }
 
-    /// The values of all fields of that name as one list; null if there is none.
-    private static @Nullable String values(HttpHead head, String name) {
-        String values = null;
-        for (int i = head.indexOf(name, 0); i >= 0; i = head.indexOf(name, i + 1)) {
-            values = values == null ? head.value(i) : values + ", " + head.value(i);
-        }
-        return values;
-    }
-
-    private int exportBytesMax() {
+    private TraceSettings settings() {
         var routed = exchange.authenticated().routed();
-        return routed.cluster().traces(routed.service()).exportBytesMax();
+        return routed.cluster().traces(routed.service());
     }
 
     private String sizeProblem() {
-        return "body: over the limit (expected: at most " + exportBytesMax() + " bytes)";
+        return "body: over the limit (expected: at most " + settings().exportBytesMax() + " bytes)";
     }
 
     @Override
@@ -131,8 +103,15 @@ public final class TraceExport implements DirectorStream {
         long announced = announcedBytes(in, count);
         long wanted = announced >= needed
                 ? Math.min(announced, Math.max(GROWTH * needed, FIRST_BYTES))
-                : Math.max(2 * needed, FIRST_BYTES);
+                : Math.max(needed, Math.min(Math.max(2 * needed, FIRST_BYTES), memory.bytesMax() / 2));
         int capacity = (int) Math.min(wanted, bodyBytesMax);
+        try {
+            long whenSplit = SplitLimits.memoryFor(
+                    Math.clamp(announced, needed, bodyBytesMax), settings().gzip());
+            ExportRefused.requireFit(Math.max(whenSplit, (long) body.capacity() + capacity), memory);
+        } catch (ExportRefused refused) {
+            return refuse(RejectionCause.EXPORT_TOO_LARGE, String.valueOf(refused.getMessage()));
+        }
         if (!memory.tryTake(capacity)) {
             return refuse(RejectionCause.OVERLOADED, "the memory for trace exports is used up");
         }
@@ -172,7 +151,7 @@ public final class TraceExport implements DirectorStream {
             collecting = false;
             var whole = body;
             body = Unpooled.EMPTY_BUFFER;
-            delivery.start(whole, encoding);
+            delivery.start(whole);
         }
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.traces.ExportBodies;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,9 @@ final class Samplers implements AutoCloseable {
         /// What it does in place of taking a part; null to take it.
         volatile @Nullable Consumer<HttpServerRequest> otherwise;
 
+        /// The parts to which [#otherwise] applies.
+        volatile Predicate<Part> only = _ -> true;
+
         private final HttpServer server = await(vertx.createHttpServer(
                         new HttpServerOptions().setHandle100ContinueAutomatically(true))
                 .requestHandler(request -> request.body().onSuccess(body -> onRequest(request, body.getBytes())))
@@ -82,7 +88,7 @@ final class Samplers implements AutoCloseable {
             var part = new Part(request.uri(), request.headers(), gzip ? ExportBodies.gunzip(message) : message);
             seen.add(part);
             var other = otherwise;
-            if (other == null) {
+            if (other == null || !only.test(part)) {
                 taken.add(part);
                 answer(request, 200, 0, new byte[0]);
             } else {
@@ -158,6 +164,27 @@ final class Samplers implements AutoCloseable {
         assertThat(taken).hasSameSizeAs(sent);
         assertThat(Set.copyOf(taken).equals(Set.copyOf(sent))).isTrue();
         assertThat(all.stream().flatMap(each -> each.traces().stream())).doesNotHaveDuplicates();
+    }
+
+    /// A gateway that splits traces among all of them.
+    TestGatewayOptions gateway() {
+        return TestGatewayOptions.withPooledBuffers()
+                .listener("target: {cluster: eu-west}")
+                .clusters("[{name: eu-west, directors: " + addresses(all) + ", " + TraceSplitIT.BALANCING + "}]");
+    }
+
+    /// The findings of `usher status` after the first `exchanges`.
+    static List<Finding> findings(TestGateway gateway, int exchanges) {
+        gateway.logEntry(exchanges - 1);
+        gateway.dataPlane().overview().measureNow();
+        return gateway.dataPlane().overview().findings();
+    }
+
+    void refuse(Predicate<Part> parts) {
+        for (var sampler : all) {
+            sampler.only = parts;
+            sampler.otherwise = request -> answer(request, 400, 3, new byte[0]);
+        }
     }
 
     void forget() {

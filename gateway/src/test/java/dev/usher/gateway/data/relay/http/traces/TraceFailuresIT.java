@@ -71,15 +71,22 @@ class TraceFailuresIT {
                 assertThat(gateway.markDown(odd.name(), RejectionCause.DIRECTOR_RESET))
                         .isOne();
             } else if (fault.equals("hang")) {
+                ConnectionFaults.await(
+                        "the others have answered",
+                        () -> samplers.all.stream()
+                                .skip(1)
+                                .allMatch(each ->
+                                        gateway.directorState(each.name()).inFlight() == 0));
                 time.skip(Duration.ofSeconds(5));
             }
 
             assertThat(Samplers.await(reply).status()).isEqualTo(format == GRPC ? 0 : 200);
             samplers.assertWholeTraces(spans);
-            assertThat(gateway.logEntry(0).retries()).isOne();
+            // After an internal error the Director gets the share of each successor once more.
+            assertThat(gateway.logEntry(0).retries()).isEqualTo(fault.equals("error") ? 4 : 1);
             assertThat(metric(gateway, "delivered")).isEqualTo(spans.size());
             assertThat(metric(gateway, "possibly_duplicated"))
-                    .isEqualTo(odd.seen.getFirst().spans().size());
+                    .isEqualTo(odd.seen.getFirst().spans().size() * (fault.equals("error") ? 2 : 1));
             var moved = samplers.all.stream().map(Samplers.Sampler::traces).toList();
             samplers.forget();
             gateway.setHealth(odd.name(), DirectorHealth.DOWN);

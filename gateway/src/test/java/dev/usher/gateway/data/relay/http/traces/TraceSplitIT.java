@@ -148,25 +148,19 @@ class TraceSplitIT {
     }
 
     @Test
-    void otherSignalsAreBalancedByLoadAndAnEmptyExportSucceeds() {
+    void otherSignalsAreBalancedByLoad() {
         try (var gateway = start("")) {
             for (int i = 0; i < 80; i++) {
                 Samplers.await(samplers.post(gateway, PROTOBUF, "/v1/logs", new byte[] {1}));
             }
             assertThat(samplers.all).allMatch(each -> !each.taken.isEmpty());
-            samplers.forget();
-
-            for (var format : ExportFormat.values()) {
-                var reply = samplers.export(gateway, format, ExportTraceServiceRequest.getDefaultInstance());
-                assertThat(reply.status()).isEqualTo(format == GRPC ? 0 : 200);
-            }
-            assertThat(samplers.all).allMatch(each -> each.seen.isEmpty());
         }
     }
 
     @Test
     void aChunkedExportThatExpectsContinueIsFollowedByTheNextRequest() throws IOException {
         var json = "{\"resourceSpans\":[{\"scopeSpans\":[{\"spans\":[{\"traceId\":\"" + "ab".repeat(16) + "\"}]}]}]}";
+        samplers.refuse(part -> part.body().length == 1);
         var head = "POST //v1/traces/ HTTP/1.1\r\nHost: a\r\nContent-Type: application/json; charset=utf-8\r\n";
         try (var gateway = start("");
                 var client = RawClient.connect(gateway.port())) {
@@ -186,10 +180,11 @@ class TraceSplitIT {
 
     @ParameterizedTest
     @EnumSource(names = {"GRPC", "PROTOBUF"})
-    void nothingIsSentOfAnExportThatCannotBeSplit(ExportFormat format) {
+    void anExportThatNeitherGatewayNorDirectorCanReadIsRefusedWithItsFault(ExportFormat format) {
         boolean grpc = format == GRPC;
         var field = grpc ? "grpc-encoding" : "content-encoding";
         var whole = export.toByteArray();
+        samplers.refuse(part -> part.body().length >= whole.length - 1);
         try (var gateway = start(", services: {default: {traces: {export_size: 1MiB}}}")) {
             Function<byte[], Samplers.Reply> plain = body -> send(gateway, format, body, false);
 
@@ -212,22 +207,8 @@ class TraceSplitIT {
                                     grpc ? "application/grpc+json" : "text/plain")
                             .status())
                     .isEqualTo(grpc ? 12 : 415);
-            assertThat(samplers.all).allMatch(each -> each.seen.isEmpty());
+            assertThat(samplers.all).map(each -> each.seen.size()).containsOnly(0, 3);
             assertThat(plain.apply(whole).status()).isEqualTo(grpc ? 0 : 200);
-        }
-    }
-
-    @Test
-    void anExportBeyondTheBufferMemoryIsToBeRepeatedAndGivesItsMemoryBack() {
-        var large = TraceBatches.realistic(new Random(3), 5000);
-        try (var gateway = options().bufferBytes(8 << 20).clusters(pool("")).start()) {
-            for (int i = 0; i < 3; i++) {
-                assertThat(samplers.export(gateway, GRPC, large).status()).isEqualTo(14);
-                assertThat(gateway.logEntry(i).cause()).isEqualTo(RejectionCause.OVERLOADED);
-            }
-            for (int i = 0; i < 40; i++) {
-                assertThat(samplers.export(gateway, GRPC, export).status()).isZero();
-            }
         }
     }
 
@@ -241,7 +222,7 @@ class TraceSplitIT {
                 var client = RawHttp2Connection.connect(gateway.port())) {
             for (int id = 1; id < 200; id += 2) {
                 client.request(id, "POST", Samplers.GRPC_PATH, false, "content-type: application/grpc")
-                        .data(id, "\0\0\177\0\0", false);
+                        .data(id, "\0\0\40\0\0", false);
             }
 
             ConnectionFaults.await(
@@ -254,6 +235,7 @@ class TraceSplitIT {
     void whatADirectorWouldTakeForAnExportIsSplitOrRefused() {
         try (var gateway = start(", services: {default: {path_prefix: /v1}}")) {
             var body = export.toByteArray();
+            samplers.refuse(part -> part.path().endsWith(Samplers.GRPC_PATH));
             var grpcWeb =
                     samplers.post(gateway, PROTOBUF, Samplers.GRPC_PATH, body, "content-type", "application/grpc-web");
 

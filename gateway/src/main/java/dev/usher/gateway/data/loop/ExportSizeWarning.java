@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.cluster.TraceSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.data.otlp.SplitLimits;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Warns once of each service whose `traces.export_size` is more than this gateway's memory can split. *Thread-safe.*
+public final class ExportSizeWarning {
+
+    private static final System.Logger LOG = System.getLogger(ExportSizeWarning.class.getName());
+
+    private final long memoryBytes;
+    private Set<String> warned = Set.of();
+
+    public ExportSizeWarning(BufferMemoryMonitor memory) {
+        this.memoryBytes = memory.exports.bytesMax();
+    }
+
+    public synchronized void apply(ConfigurationSnapshot snapshot) {
+        var warnings = snapshot.clusters().values().stream()
+                .filter(cluster -> cluster.balancing().splitsTraces())
+                .flatMap(cluster -> cluster.directors().stream()
+                        .flatMap(director -> director.services().keySet().stream())
+                        .map(cluster::traces)
+                        .distinct()
+                        .flatMap(settings -> warning(cluster.name(), settings)))
+                .collect(Collectors.toSet());
+        warnings.stream()
+                .filter(each -> !warned.contains(each))
+                .forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
+        warned = warnings;
+    }
+
+    private Stream<String> warning(ClusterName cluster, TraceSettings settings) {
+        // The index of ordinary spans takes less than the last sixteenth.
+        long largest = memoryBytes / 16 * 15 / SplitLimits.memoryFor(1, settings.gzip());
+        return settings.exportBytesMax() >> 20 <= largest >> 20
+                ? Stream.empty()
+                : Stream.of(
+                        "cluster %s: traces.export_size: %dMiB (expected: at most %dMiB, or more memory); larger exports can get 413"
+                                .formatted(cluster, settings.exportBytesMax() >> 20, largest >> 20));
+    }
+}

@@ -1,0 +1,35 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.data.otlp.MemoryAllowance;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Memory that the trace exports of all event loops take from one count. *Thread-safe.*
+///
+/// @param separateHeap null if this is an allowance of the heap
+record SharedAllowance(
+        AtomicLong takenBytes,
+        long bytesMax,
+        Runnable onRefusal,
+        @Nullable MemoryAllowance separateHeap) implements MemoryAllowance {
+
+    @Override
+    public boolean tryTake(int bytes) {
+        boolean granted = takenBytes.addAndGet(bytes) <= bytesMax;
+        if (!granted) {
+            release(bytes);
+            onRefusal.run();
+        }
+        return granted;
+    }
+
+    @Override
+    public void release(int bytes) {
+        takenBytes.addAndGet(-bytes);
+    }
+
+    @Override
+    public MemoryAllowance heap() {
+        return separateHeap == null ? this : separateHeap;
+    }
+}
