@@ -48,7 +48,8 @@ public record ConfigFormat(List<ConfigKey> keys) {
     private static ConfigFormat find(
             Section<?> root, String text, Map<String, String> kindKeys, List<ConfigExample> examples) {
 
-        return new ConfigFormat(new ConfigKeyFinder(kindKeys, new ConfigDefaultFinder(text, root)).find(examples));
+        return new ConfigFormat(new ConfigKeyFinder(kindKeys, new ConfigDefaultFinder(text, root))
+                .find(examples, DeclaredKeys.bySection(root).keySet()));
     }
 
     SurfaceList list() {

@@ -30,7 +30,8 @@ final class ConfigKeyFinder {
     }
 
     /// @param examples valid configurations that have a section of each kind between them
-    List<ConfigKey> find(List<ConfigExample> examples) {
+    /// @param declaredSections their paths, among which an alias of a kind has none of its own
+    List<ConfigKey> find(List<ConfigExample> examples, Set<String> declaredSections) {
         for (var example : examples) {
             if (example.read().settings() == null) {
                 throw new IllegalStateException("example: " + example.read().mistakes() + " (expected: no mistakes)");
@@ -40,19 +41,16 @@ final class ConfigKeyFinder {
             }
             kindKeys.keySet().forEach(path -> addSections(example, path, path));
         }
-        kindKeys.forEach(this::requireAllKinds);
+        kindKeys.keySet().forEach(section -> requireAllKinds(section, declaredSections));
         return List.copyOf(keys);
     }
 
-    private void requireAllKinds(String section, String kindKey) {
-        keys.stream()
-                .filter(key -> key.section().matches(section + "\\[\\w+]")
-                        && key.name().equals(kindKey))
-                .flatMap(key -> key.choices().stream())
-                .filter(kind -> !visitedSections.contains(section + "[" + kind + "]"))
-                .forEach(kind -> {
-                    throw new IllegalStateException(section + ": " + kind + " (expected: an example of this kind)");
-                });
+    private void requireAllKinds(String section, Set<String> declaredSections) {
+        for (var path : declaredSections) {
+            if (path.matches(section + "\\[\\w+]") && !visitedSections.contains(path)) {
+                throw new IllegalStateException(path + ": missing (expected: an example of this kind)");
+            }
+        }
     }
 
     /// Adds the keys of the section at `location`, or of the sections in the list there.
