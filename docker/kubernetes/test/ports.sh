@@ -89,4 +89,5 @@ for versions in 3:3 3:4 4:4 4:3; do
   start_from_release many false $tcp "${many[@]}" $udp
   change_nothing $tcp "${many[@]}" $udp
   change_pair "a listener is added to many" $agents "${many[@]}" $tcp $udp
+  change "one of many changes its protocol" agents:udp:8443 "${many[@]}" $tcp $udp
 done

@@ -55,12 +55,15 @@ the other numbers. These templates give it only lists that it merges correctly.
 {{- else if and (eq (len $installed) (len $wanted)) (eq (len $wanted) (concat $installed $wanted | uniq | len)) }}
   {{- $ports = $installed }}
 {{- else }}
-  {{- range include "usher.portsByNumber" (dict "installed" $installed "wanted" $wanted) | fromJsonArray }}
+  {{- $groups := include "usher.portsByNumber" (dict "installed" $installed "wanted" $wanted) | fromJsonArray }}
+  {{- $length := 0 }}
+  {{- range $groups }}{{ $length = add $length (max 1 (len .installed)) }}{{ end }}
+  {{- range $groups }}
     {{- if lt (len .installed) 2 }}
       {{- $ports = append $ports (has (first .installed) .wanted | ternary .installed .wanted | first) }}
     {{- else }}
       {{- /* A pair stays, unless another number needs one of its names. */}}
-      {{- $stays := le (max (len $installed) (len $wanted)) 12 }}
+      {{- $stays := le (max (len $installed) $length) 12 }}
       {{- range .installed }}
         {{- $stays = and $stays (eq .port (get $numbers .name | default .port)) }}
       {{- end }}
@@ -92,6 +95,7 @@ the other numbers. These templates give it only lists that it merges correctly.
   {{- range $groups }}{{ $sameNumbers = and $sameNumbers (eq (len .installed) (len .wanted)) }}{{ end }}
 
   {{- $ports = list }}
+  {{- $singles := dict }}
   {{- range $group := $groups }}
     {{- $pair := gt (max (len .installed) (len .wanted)) 1 }}
     {{- $same := and (eq (len .installed) (len .wanted)) (or $sameNumbers (not $long)) }}
@@ -106,17 +110,13 @@ the other numbers. These templates give it only lists that it merges correctly.
         (printf "kubectl -n %s patch service %s --type merge -p '{\"spec\":{\"ports\":%s}}'" $.root.Release.Namespace $.name (toJson $.wanted))) }}
     {{- end }}
     {{- $ports = concat $ports (ternary .installed .wanted $pair) }}
+    {{- if not $pair }}{{ $_ := set $singles (toString (first .wanted).port) (first .wanted) }}{{ end }}
   {{- end }}
 
   {{- /* A long list keeps its order. */}}
   {{- if and $long $sameNumbers }}
-    {{- $ordered := list }}
-    {{- range $old := $installed }}
-      {{- range $ports }}
-        {{- if and (eq (int .port) (int $old.port)) (eq .protocol $old.protocol) }}{{ $ordered = append $ordered . }}{{ end }}
-      {{- end }}
-    {{- end }}
-    {{- $ports = concat $ordered $ports | uniq }}
+    {{- $ports = list }}
+    {{- range $installed }}{{ $ports = append $ports (get $singles (toString .port) | default .) }}{{ end }}
   {{- end }}
 {{- end }}
 {{- toJson $ports }}
