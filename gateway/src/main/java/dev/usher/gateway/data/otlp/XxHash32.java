@@ -13,7 +13,7 @@ final class XxHash32 {
     private static final int PRIME_5 = 0x165667b1;
     private static final int STRIPE_BYTES = 16;
 
-    private final int[] lanes = {PRIME_1 + PRIME_2, PRIME_2, 0, -PRIME_1};
+    private final int[] lanes = {Integer.sum(PRIME_1, PRIME_2), PRIME_2, 0, -PRIME_1};
     private final ByteBuffer stripe = ByteBuffer.allocate(STRIPE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private int length;
 
