@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md`.
 @Tag("soak")
@@ -25,9 +27,10 @@ class GoingBackIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @Test
-    void theLastReleaseReplaysWhatThisVersionHasSpooled() throws Exception {
-        try (var spools = new RecordedSpools(Release.LAST, folder);
+    @ParameterizedTest
+    @EnumSource(from = "V0_2_0")
+    void aReleaseReplaysWhatThisVersionHasSpooled(Release release) throws Exception {
+        try (var spools = new RecordedSpools(release, folder);
                 var udpDevice = new UdpPeer()) {
             var today = spools.start(null);
             try (var tcpDevice = new Socket(InetAddress.getLoopbackAddress(), spools.syslogPort)) {
@@ -36,7 +39,7 @@ class GoingBackIT {
             udpDevice.send(new InetSocketAddress(InetAddress.getLoopbackAddress(), spools.syslogPort), "<13>later");
             spools.awaitSpooled(RecordedSpools.MESSAGES + 2);
 
-            spools.start(Release.LAST, "--takeover");
+            spools.start(release, "--takeover");
             assertThat(today.exitCode(90)).as(today::output).isZero();
             spools.startDirector();
 
@@ -44,10 +47,11 @@ class GoingBackIT {
         }
     }
 
-    @Test
-    void theLastReleaseServesThePoolsAndHeadersThatThisVersionHasStored() throws Exception {
+    @ParameterizedTest
+    @EnumSource(from = "V0_2_0")
+    void aReleaseServesThePoolsAndHeadersThatThisVersionHasStored(Release release) throws Exception {
         try (var director = StubDirector.answering("stub");
-                var installation = new RecordedInstallation(Release.LAST, SQLITE, folder)) {
+                var installation = new RecordedInstallation(release, SQLITE, folder)) {
             var today = installation.start();
             installation.leadPoolTo(director);
             var token = installation.api.post(
@@ -62,7 +66,7 @@ class GoingBackIT {
                     {"balancing": {"hash_on": null, "drain_linger": null},
                      "services": {"http": {"path_prefix": null, "host": null, "traces": null}}}""");
             assertThat(removed.status()).as(removed.body()).isEqualTo(200);
-            var released = goBack(installation, today, Release.LAST);
+            var released = goBack(installation, today, release);
 
             installation.assertPoolSetsHeaders(director, token.json().getString("value"));
             var changed = installation.changeCluster("{\"retry\": {\"budget_percent\": 11}}");
@@ -88,7 +92,7 @@ class GoingBackIT {
                     {"balancing": {"panic_threshold": null, "rebalance": {"close_tcp": null}},
                      "health": {"silence_timeout": null}, "services": {"http": {"headers": null}}}""");
             assertThat(removed.status()).as(removed.body()).isEqualTo(200);
-            for (var pool : List.of("pool", "discovered")) {
+            for (var pool : List.of("pool", "discovered", "samplers")) {
                 var deleted = installation.api.delete("/api/v1/clusters/" + pool, "*");
                 assertThat(deleted.status()).as(deleted.body()).isBetween(200, 204);
             }

@@ -15,18 +15,24 @@ import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,9 +80,14 @@ class ReleasedStoresIT {
     void aPostgresqlDumpHasEverything(Release release) throws Exception {
         try (var server = TestPostgresql.start();
                 var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
-            installation.restoreInto(server);
+            var database = installation.restoreInto(server);
 
             assertEverythingIsThere(installation);
+            if (release.compareTo(Release.V0_3_0) >= 0) {
+                try (var connection = server.connect(database)) {
+                    assertHistoryIsThere(installation, connection);
+                }
+            }
         }
     }
 
@@ -161,6 +172,27 @@ class ReleasedStoresIT {
             }
         }
         assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
+    }
+
+    /// The recorded day has one delivered request, which is stored again as of an hour ago.
+    private static void assertHistoryIsThere(RecordedInstallation installation, Connection database) throws Exception {
+        long hourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
+        var recorded = Pattern.compile("'1d', '[^']+', \\d+, ('.*agents.*')")
+                .matcher(Files.readString(installation.folder.resolve("dump.sql")));
+        assertThat(recorded.find()).isTrue();
+        var content = recorded.group(1).replaceFirst("\"\\d+\"", "\"" + hourAgo / HistorySpan.DAY.stepMillis + "\"");
+        RecordedInstallation.execute(
+                database,
+                "insert into gateway_overview (part, gateway, written, content) values ('1d', 'edge 00000000', "
+                        + hourAgo + ", " + content + ")");
+
+        Eventually.holds("the history has the request", LIMIT, () -> {
+            var overview = installation.api.get("/api/v1/overview?history=1d").json();
+            return JsonPointer.from("/listeners/0/history/per_second/delivered/count")
+                                    .queryJson(overview)
+                            instanceof JsonArray steps
+                    && IntStream.rangeClosed(6, 8).anyMatch(back -> steps.getDouble(steps.size() - back) > 0);
+        });
     }
 
     private static boolean hasPools(RecordedInstallation installation) throws Exception {

@@ -102,7 +102,16 @@ class SettingsLevelsTest {
                     "services.*.headers.set.*.secret",
                     "services.*.headers.set.*.token_attribute",
                     "services.*.headers.remove",
-                    "services.*.headers.health_checks"));
+                    "services.*.headers.health_checks"),
+            Set.of(
+                    "health.check: none",
+                    "balancing.hash_on: trace_id",
+                    "balancing.drain_linger",
+                    "services.*.path_prefix",
+                    "services.*.host",
+                    "services.*.traces.export_size",
+                    "services.*.traces.part_size",
+                    "services.*.traces.gzip"));
 
     @Test
     void everyNewKeyAndEveryNewChoiceHasANewLevel() {
