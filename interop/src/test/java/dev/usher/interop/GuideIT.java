@@ -66,11 +66,11 @@ class GuideIT {
     @Test
     void everyBlockOfGettingStartedWorks() throws IOException {
         try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
-            // The page leaves the admin port at its default, and expects no other gateway on the machine.
-            shell.run(withFreePorts("export USHER_ADMIN_URL=http://127.0.0.1:8480"));
+            // The page leaves the admin port at its default, which another test may have.
+            var admin = "127.0.0.1:" + FreePorts.reserveConsecutive(1);
             var steps = page("getting-started.md")
-                    .replace(" --listen ", " --admin 127.0.0.1:8480 --listen ")
-                    .replace("version: 1\n", "version: 1\nadmin: {address: \"127.0.0.1:8480\"}\n");
+                    .replace(" --listen ", " --admin " + admin + " --listen ")
+                    .replace("version: 1\n", "version: 1\nadmin: {address: \"" + admin + "\"}\n");
 
             runSteps(shell, steps);
 
