@@ -3,22 +3,25 @@ package dev.usher.gateway.control.rollout.plan;
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which `update` settings of a cluster are in force, and whether they may start a rollout. *Immutable.*
 ///
-/// Gateways get a new configuration file one after the other. The settings that changed last are in force, so that
-/// a gateway with the old file does not take an update back.
+/// Only settings that name another version are a wish to install it. Any other change keeps `reached` and
+/// `suspendedBecause`. Gateways get a new configuration file one after the other, so the settings that changed last
+/// are in force, unless they come from an outdated file.
 ///
 /// @param settings as a text to compare; empty for none
 /// @param version the one that they name
 /// @param sinceMillis since when they are in force
 /// @param byGateway the settings that each gateway had last, the oldest change first
-/// @param replaced settings that were in force before, the oldest first
+/// @param replaced settings that were in force before; see [#replacedBy] for their order
 /// @param reached whether most Directors have run their version once
-/// @param suspendedBecause why they start no rollout until they change; else empty
+/// @param suspendedBecause why they start no rollout until they name another version; else empty
 public record AutomaticUpdates(
         String settings,
         String version,
@@ -33,6 +36,8 @@ public record AutomaticUpdates(
     /// A firing that no gateway has acted on within this time is missed.
     private static final long FIRING_MILLIS = 10_000;
 
+    private static final Pattern VERSION_IN_TEXT = Pattern.compile("\\bversion=([^,}]+)");
+
     public record GatewaySettings(String gateway, String settings) {}
 
     public AutomaticUpdates {
@@ -44,32 +49,78 @@ public record AutomaticUpdates(
         return update == null ? "" : update.values().toString();
     }
 
+    private static String versionIn(String text) {
+        var found = VERSION_IN_TEXT.matcher(text);
+        return found.find() ? found.group(1) : "";
+    }
+
+    private static boolean nameSameVersion(String text, String other) {
+        return VersionSyntax.isSame(versionIn(text), versionIn(other));
+    }
+
+    boolean names(String other) {
+        return VersionSyntax.isSame(version, other);
+    }
+
     boolean isInForce(RollingUpdateSettings update) {
         return settings.equals(text(update));
     }
 
-    /// Notes the settings that a gateway has now. Those of a new gateway count unless they were replaced before.
+    /// Notes the settings that a gateway has now.
     AutomaticUpdates withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
         var text = text(update);
-        var before =
-                byGateway.stream().filter(each -> each.gateway.equals(gateway)).findFirst();
-        if (before.map(GatewaySettings::settings).orElse("").equals(text)) {
+        var before = byGateway.stream()
+                .filter(each -> each.gateway.equals(gateway))
+                .map(GatewaySettings::settings)
+                .findFirst()
+                .orElse(null);
+        if (text.equals(before) || (text.isEmpty() && byGateway.isEmpty())) {
             return this;
         }
         var others =
                 byGateway.stream().filter(each -> !each.gateway.equals(gateway)).toList();
         var next = appended(others, new GatewaySettings(gateway, text));
-        boolean changed = !text.equals(settings) && (before.isPresent() || !replaced.contains(text));
-        return changed
-                ? new AutomaticUpdates(
-                        text,
-                        update == null ? "" : update.version(),
-                        now,
-                        next,
-                        appended(replaced, settings),
-                        false,
-                        "")
-                : new AutomaticUpdates(settings, version, sinceMillis, next, replaced, reached, suspendedBecause);
+        if (text.equals(settings) || isOutdated(before, text)) {
+            return new AutomaticUpdates(settings, version, sinceMillis, next, replaced, reached, suspendedBecause);
+        }
+        boolean sameVersion = nameSameVersion(text, settings);
+        return new AutomaticUpdates(
+                text,
+                versionIn(text),
+                now,
+                next,
+                replacedBy(text),
+                sameVersion && reached,
+                sameVersion ? suspendedBecause : "");
+    }
+
+    /// Only a gateway that had the version in force can go back to an earlier one; any other is catching up.
+    ///
+    /// @param before what the gateway had; null if it is new
+    private boolean isOutdated(@Nullable String before, String text) {
+        if (nameSameVersion(text, settings)) {
+            return before == null && replaced.contains(text);
+        }
+        if (before != null && nameSameVersion(before, settings)) {
+            return false;
+        }
+        return nameSameVersion(text, before == null ? "" : before)
+                || replaced.stream().anyMatch(earlier -> nameSameVersion(earlier, text));
+    }
+
+    /// Settings whose version stays go to the front, which is forgotten first, so that edits push no earlier versions
+    /// out. Thus the last entry names another version than the settings in force.
+    private List<String> replacedBy(String text) {
+        var next = new ArrayList<>(appended(replaced, settings));
+        if (nameSameVersion(text, settings)) {
+            next.addFirst(next.removeLast());
+        }
+        return next;
+    }
+
+    /// Releases up to 0.3.0 end a suspension at any edit, and always append to `replaced`.
+    boolean mayHaveLostSuspension() {
+        return suspendedBecause.isEmpty() && !replaced.isEmpty() && nameSameVersion(replaced.getLast(), settings);
     }
 
     private static <T> List<T> appended(List<T> list, T last) {
@@ -85,6 +136,14 @@ public record AutomaticUpdates(
 
     AutomaticUpdates suspended(String reason) {
         return new AutomaticUpdates(settings, version, sinceMillis, byGateway, replaced, reached, reason);
+    }
+
+    AutomaticUpdates suspendedByStartOf(String other) {
+        return suspended(other + " was started by hand");
+    }
+
+    AutomaticUpdates suspendedByEndOf(Rollout ended) {
+        return suspended("its last rollout ended as " + ended.state().label());
     }
 
     /// Why they start no rollout; empty if they may. Once their version was reached they only bring single Directors

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.rollout.plan;
 
-import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.membership.protocol.proto.Update;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +65,9 @@ public final class ClusterUpdatePlanner {
             var reason = ended.reason() + "; the queued rollout of " + queued.version() + " is dropped";
             released = released.withQueued(null).withRollout(ended.end(reason, ended.endedMillis()));
         }
-        return ended.isUpdating()
-                        || !VersionSyntax.isSame(ended.to(), state.automatic().version())
+        return ended.isUpdating() || !state.automatic().names(ended.to())
                 ? released
-                : released.withAutomatic(state.automatic()
-                        .suspended("its last rollout ended as " + ended.state().label()));
+                : released.withAutomatic(state.automatic().suspendedByEndOf(ended));
     }
 
     private static Update order(Rollout rollout, Update.Order order) {

@@ -75,7 +75,10 @@ public record ClusterUpdateRecord(
         }
         var suspension = automatic.whySuspended(cluster);
         if (!suspension.isEmpty()) {
-            return new UpcomingRollout(request, suspension + " (until the update settings change)", Long.MAX_VALUE);
+            return new UpcomingRollout(
+                    request,
+                    suspension + " (until update.version changes, or you start " + update.version() + " by hand)",
+                    Long.MAX_VALUE);
         }
         if (versionsUnknown) {
             return new UpcomingRollout(request, "no connected sidecar reports a version", Long.MAX_VALUE);
@@ -142,7 +145,28 @@ public record ClusterUpdateRecord(
 
     /// Notes the `update` settings that a gateway has now.
     public ClusterUpdateRecord withSettingsOf(String gateway, @Nullable RollingUpdateSettings update, long now) {
-        return withAutomatic(automatic.withSettingsOf(gateway, update, now));
+        return withAutomatic(withLostSuspension().withSettingsOf(gateway, update, now));
+    }
+
+    /// The records of older releases do not show whether the version was named before or after the latest rollout.
+    /// In that doubt the settings may go on to a new version, but neither go back nor repeat what was stopped.
+    private AutomaticUpdates withLostSuspension() {
+        if (rollout == null || queued != null || !automatic.mayHaveLostSuspension()) {
+            return automatic;
+        }
+        if (automatic.names(rollout.to())) {
+            return rollout.hasEnded() && !rollout.isUpdating() ? automatic.suspendedByEndOf(rollout) : automatic;
+        }
+        boolean goesBack =
+                automatic.names(rollout.from()) || VersionChange.isDowngrade(rollout.to(), automatic.version());
+        return goesBack && !rollout.request().user().equals(RolloutRequest.AUTOMATIC)
+                ? automatic.suspendedByStartOf(rollout.to())
+                : automatic;
+    }
+
+    /// Empties the queue, as `version` is being rolled out. If the settings name it, they apply again.
+    ClusterUpdateRecord withRunning(String version) {
+        return withQueued(null).withAutomatic(automatic.names(version) ? automatic.suspended("") : automatic);
     }
 
     ClusterUpdateRecord start(RolloutRequest request, ObservedCluster cluster, long now) {
@@ -156,7 +180,7 @@ public record ClusterUpdateRecord(
         int number = rollout == null ? 1 : rollout.number() + 1;
         // If the clock was set back, the steps of the previous rollout must not look like later ones.
         long started = rollout == null ? now : Math.max(now, rollout.startedMillis() + 1);
-        return withQueued(null)
+        return withRunning(request.version())
                 .withRollout(new Rollout(number, request, from, started, RolloutIntent.INITIAL, List.of(), "", 0));
     }
 

@@ -25,15 +25,13 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         var request = new RolloutRequest(version, options, user);
         var active = state.active();
         // Otherwise the settings would take this version back at once.
-        var next = state.withAutomatic(state.automatic()
-                .suspended(
-                        VersionSyntax.isSame(version, state.automatic().version())
-                                ? ""
-                                : version + " was started by hand"));
+        var next = state.automatic().names(version)
+                ? state
+                : state.withAutomatic(state.automatic().suspendedByStartOf(version));
         if (active != null) {
             if (active.isUpdating() && VersionSyntax.isSame(active.to(), version)) {
                 return options.equals(active.options())
-                        ? done(next.withQueued(null))
+                        ? done(next.withRunning(version))
                         : rejected(
                                 "",
                                 Code.ROLLOUT_RUNNING,
@@ -114,7 +112,10 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
                     "Directors that the latest rollout has left at " + rollout.to()
                             + ": none (expected: one to take back)");
         }
-        return done(withIntent(rollout, next).withQueued(null));
+        var automatic = undoing || state.automatic().names(rollout.from())
+                ? state.automatic()
+                : state.automatic().suspended(rollout.to() + " was undone by hand");
+        return done(withIntent(rollout, next).withQueued(null).withAutomatic(automatic));
     }
 
     public ChangeResult<ClusterUpdateRecord> skip(DirectorName director) {

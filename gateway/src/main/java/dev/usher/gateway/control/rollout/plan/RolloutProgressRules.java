@@ -20,7 +20,8 @@ final class RolloutProgressRules {
             return active(rollout, cluster);
         }
         boolean otherVersionWanted = automatic.sinceMillis() > rollout.endedMillis()
-                && !VersionSyntax.isSame(automatic.version(), rollout.to());
+                && automatic.suspendedBecause().isEmpty()
+                && !automatic.names(rollout.to());
         return rollout.state() != ClusterUpdateStatus.State.FAILED || otherVersionWanted
                 ? null
                 : failed(rollout, cluster);

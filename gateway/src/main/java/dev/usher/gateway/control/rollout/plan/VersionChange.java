@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.regex.Pattern;
 
 /// What one step does. *Immutable.*
@@ -8,9 +9,19 @@ import java.util.regex.Pattern;
 /// @param rollback whether it takes an earlier step back
 public record VersionChange(DirectorName director, String from, String to, boolean rollback) {
     private static final Pattern MAJOR_AND_MINOR = Pattern.compile("[vV]?(\\d{1,9})\\.(\\d{1,9})(\\D.*)?");
+    private static final Pattern NUMBERED = Pattern.compile("[vV]?(\\d{1,9}(?:[.-][\\w.-]*\\w)?)(?:\\+.*)?");
 
     VersionChange reversed() {
         return new VersionChange(director, to, from, true);
+    }
+
+    /// Whether `to` is the lower one; a pre-release is lower than its release. Names such as `nightly` have no order.
+    static boolean isDowngrade(String from, String to) {
+        var first = NUMBERED.matcher(from);
+        var second = NUMBERED.matcher(to);
+        return first.matches()
+                && second.matches()
+                && Version.parse(second.group(1)).compareTo(Version.parse(first.group(1))) < 0;
     }
 
     /// Whether both have the same major number, and minor numbers that differ by one at most.

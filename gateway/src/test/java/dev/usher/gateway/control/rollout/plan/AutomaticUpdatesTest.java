@@ -71,7 +71,7 @@ class AutomaticUpdatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failed", "aborted", "undone"})
-    void aVersionThatDidNotCompleteStartsAgainOnlyWhenTheSettingsChange(String end) {
+    void aVersionThatDidNotCompleteStartsAgainOnlyOnRequest(String end) {
         cluster.configure(IMMEDIATE);
         cluster.pass(2);
         switch (end) {
@@ -85,6 +85,9 @@ class AutomaticUpdatesTest {
         assertThat(cluster.upcoming().reason()).startsWith("its last rollout ended as " + end);
 
         cluster.configure(IMMEDIATE + ", 'soak': '1s'");
+        assertThat(cluster.rollout().number()).isEqualTo(1);
+
+        cluster.start("2.5.0");
         assertThat(cluster.rollout().number()).isEqualTo(2);
     }
 
@@ -156,6 +159,7 @@ class AutomaticUpdatesTest {
         cluster.run(300);
 
         cluster.state = backup;
+        cluster.configure("'method': 'immediate', 'version': '2.4.0', 'soak': '1s'");
         cluster.run(300);
 
         assertThat(cluster.state.rollout()).isNull();

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
-/// update without a finished drain, always an end or a reason for waiting. Then breaks each gate, to show that the
-/// simulation would notice.
+/// update without a finished drain, always an end or a reason for waiting, never a rollout that nobody wished for.
+/// Then breaks each rule, to show that the simulation would notice.
 @Tag("simulations")
 class RolloutPlannerSim {
     private static final int SCHEDULES = 30_000;
@@ -35,7 +35,11 @@ class RolloutPlannerSim {
         var steps = new TreeMap<String, Integer>();
 
         SeededRuns.forAll(schedules, random -> {
-            var rollout = new RolloutSimulation(random, new RolloutGates(), true).run();
+            var simulation = new RolloutSimulation(random, new RolloutGates(), true);
+            var rollout = (random.nextInt(10) == 0
+                            ? simulation.withSettings(ClusterUpdateRecord::withSettingsOf)
+                            : simulation)
+                    .run();
             ends.merge(rollout.state().label(), 1, Integer::sum);
             rollout.steps().forEach(step -> steps.merge(step.state().label(), 1, Integer::sum));
         });
@@ -121,6 +125,30 @@ class RolloutPlannerSim {
     @Test
     void findsSidecarsThatObeyADeposedCoordinator() {
         assertFinds("two Directors are out", new RolloutGates(), false);
+    }
+
+    @Test
+    void findsAnEditThatCountsAsAWishForItsVersion() {
+        assertFindsUnwishedRollout((state, gateway, update, now) -> {
+            var next = state.withSettingsOf(gateway, update, now);
+            return next.equals(state)
+                    ? state
+                    : next.withAutomatic(next.automatic().suspended(""));
+        });
+    }
+
+    @Test
+    void findsAnOutdatedFileThatCountsAsAWishForItsVersion() {
+        assertFindsUnwishedRollout((state, _, update, now) -> state.withSettingsOf("any gateway", update, now));
+    }
+
+    private static void assertFindsUnwishedRollout(SimulatedUpdateSettings.Rule broken) {
+        assertThatThrownBy(() -> SeededRuns.forAll(
+                        300,
+                        random -> new RolloutSimulation(random, new RolloutGates(), true)
+                                .withSettings(broken)
+                                .run()))
+                .hasMessageContaining("a rollout that nobody wished for");
     }
 
     private static void assertFinds(String violation, RolloutGates gates) {

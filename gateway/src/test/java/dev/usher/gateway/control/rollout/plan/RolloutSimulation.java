@@ -15,10 +15,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// One seeded schedule: two gateways roll a cluster out by the real [ClusterUpdatePlanner], second by second. For the
 /// first minute Directors, sidecars and gateways crash, links and the store are cut, orders are lost, repeated and
 /// late, reports are late, and an operator gives random commands. Then everything is repaired.
+/// With [#withSettings], the `update` settings are edited all the time, and must not undo what the operator did.
 ///
 /// The checks use what is true in the simulated world, not what a gateway sees. *Confined to one thread.*
 final class RolloutSimulation {
@@ -41,6 +43,7 @@ final class RolloutSimulation {
             new PriorityQueue<>(Comparator.comparingLong(Message::arrivalMillis));
     private final Set<Integer> stepsGivenUp = new HashSet<>();
     private ClusterUpdateRecord store = ClusterUpdateRecord.NONE;
+    private @Nullable SimulatedUpdateSettings settings;
     private long now = 1_000_000;
     private boolean faulty = true;
     private int unexplainedSeconds;
@@ -70,6 +73,12 @@ final class RolloutSimulation {
             director.rollbackFails = random.nextInt(30) == 0;
             directors.add(director);
         }
+    }
+
+    RolloutSimulation withSettings(SimulatedUpdateSettings.Rule rule) {
+        settings = new SimulatedUpdateSettings(random, rule);
+        store = settings.note(settings.note(store, 0, now), 1, now);
+        return this;
     }
 
     static void require(boolean condition, String violation) {
@@ -102,6 +111,10 @@ final class RolloutSimulation {
                     && rollout().hasEnded()
                     && network.isEmpty()
                     && directors.stream().noneMatch(SimulatedDirector::isOut)) {
+                for (int quiet = 0; settings != null && quiet < FAULT_SECONDS; quiet++) {
+                    now += 1_000;
+                    advance();
+                }
                 checkEnd();
                 return rollout();
             }
@@ -114,6 +127,9 @@ final class RolloutSimulation {
     }
 
     private void advance() {
+        if (settings != null && random.nextInt(10) == 0) {
+            settings.change(now);
+        }
         deliverOrders();
         directors.forEach(director -> director.work(random, now));
         exchangeReports();
@@ -246,12 +262,19 @@ final class RolloutSimulation {
     private void coordinate(int index) {
         var gateway = gateways[index];
         var before = rollout();
-        if (!gateway.usesStore() || before.hasEnded()) {
+        if (!gateway.usesStore() || (before.hasEnded() && settings == null)) {
             return;
         }
+        store = settings == null ? store : settings.note(store, index, now);
         var self = new CoordinatorLease.Candidate(
                 GATEWAYS.get(index) + " " + gateway.starts, 1, gateway.term, random.nextInt(3) == 0);
-        var result = rules.next(store, self, null, observe(index), now);
+        var result = rules.next(store, self, settings == null ? null : settings.of(index), observe(index), now);
+        var after = Objects.requireNonNull(result.state().rollout());
+        if (after.number() != before.number()) {
+            // The settings may only finish the operator's work. That second rollout is not simulated.
+            require(before.isUpdating() && after.to().equals(NEW), "a rollout that nobody wished for");
+            return;
+        }
         store = result.state();
         gateway.term =
                 store.lease().holder().equals(self.gateway()) ? store.lease().term() : 0;

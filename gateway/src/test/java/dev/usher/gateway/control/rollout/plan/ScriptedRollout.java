@@ -80,9 +80,24 @@ final class ScriptedRollout {
 
     /// @param keys of the section `update` besides `mode`, as JSON with single quotes
     void configure(String keys) {
-        update = SampleSettings.parse(("{'update': {'mode': 'auto', " + keys + "}}").replace('\'', '"'))
-                .update();
+        update = settings(keys);
         pass(1);
+    }
+
+    static RollingUpdateSettings settings(String keys) {
+        return Objects.requireNonNull(
+                SampleSettings.parse(("{'update': {'mode': 'auto', " + keys + "}}").replace('\'', '"'))
+                        .update());
+    }
+
+    /// Stores what release 0.3.0 stores, which takes each change for a wish for its version.
+    void configureAtOlderGateway(String keys) {
+        update = settings(keys);
+        var text = update.values().toString();
+        var replaced = new ArrayList<>(state.automatic().replaced());
+        replaced.add(state.automatic().settings());
+        var byGateway = List.of(new AutomaticUpdates.GatewaySettings(gateway, text));
+        state = state.withAutomatic(new AutomaticUpdates(text, update.version(), now, byGateway, replaced, false, ""));
     }
 
     String start(String version) {
