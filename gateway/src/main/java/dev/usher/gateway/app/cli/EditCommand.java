@@ -117,7 +117,9 @@ final class EditCommand extends NamedObjectsCommand {
         var change = new ManifestPlanner(apiClient(), List.of(entry), context().ticker(), this::note)
                 .plan(Map.of(label, latest))
                 .getFirst();
-        print(change.execute(apiClient()), _ -> change.describe() + label + " " + change.result() + "\n");
+        print(
+                change.withRollout(change.execute(apiClient())),
+                _ -> change.describe() + label + " " + change.result() + "\n");
     }
 
     /// Returns the edited text without the notes.

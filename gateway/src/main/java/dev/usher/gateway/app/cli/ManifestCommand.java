@@ -59,11 +59,12 @@ abstract class ManifestCommand extends ApiCommand {
     }
 
     static JsonObject json(PlannedChange change) {
-        return new JsonObject()
+        var json = new JsonObject()
                 .put("kind", change.entry().kind().toString())
                 .put("name", change.entry().name())
                 .put("result", change.result())
                 .put("difference", new JsonArray(change.difference()));
+        return change.withRollout(json);
     }
 
     @Command(

@@ -90,8 +90,11 @@ final class ManifestPlanner {
             completeDirectors(entry, body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
+        JsonObject rollout = null;
         try {
-            warn(entry, client.post(entry.kind().listPath(entry.settings()) + DRY_RUN, body));
+            var result = client.post(entry.kind().listPath(entry.settings()) + DRY_RUN, body);
+            warn(entry, result);
+            rollout = result.getJsonObject("planned_rollout");
         } catch (AdminApiException refusal) {
             for (var reason : reasons(refusal)) {
                 if (!isResolvedByManifest(entry, reason, awaited)) {
@@ -105,7 +108,7 @@ final class ManifestPlanner {
             }
         }
         return new PlannedChange(
-                entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited);
+                entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited, rollout);
     }
 
     /// Gives a cluster what the manifest says about its new Directors, which the dry run cannot know yet.
@@ -157,7 +160,7 @@ final class ManifestPlanner {
             before.getMap().putIfAbsent("port", entry.settings().getValue("port"));
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
-            return new PlannedChange(entry, current, null, List.of(), List.of());
+            return new PlannedChange(entry, current, null, List.of(), List.of(), null);
         }
         var body = entry.settings().copy();
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
@@ -175,7 +178,8 @@ final class ManifestPlanner {
                 difference.add("~ a value that is not shown, or the order of a list");
             }
         }
-        return new PlannedChange(entry, current, changed ? body : null, difference, List.of());
+        return new PlannedChange(
+                entry, current, changed ? body : null, difference, List.of(), result.getJsonObject("planned_rollout"));
     }
 
     private PlannedChange tokenChange(ManifestEntry entry, JsonObject current, JsonObject before) throws IOException {
@@ -194,7 +198,7 @@ final class ManifestPlanner {
         var next = body.isEmpty() || body.equals(old)
                 ? old
                 : ResourceSettings.pick(dryRun(entry, current, body), TokenChange.KEYS);
-        return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of());
+        return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of(), null);
     }
 
     private JsonObject dryRun(ManifestEntry entry, JsonObject current, JsonObject body) throws IOException {

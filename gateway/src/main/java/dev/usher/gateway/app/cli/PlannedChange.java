@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -12,21 +13,29 @@ import org.jspecify.annotations.Nullable;
 /// @param body what to send; null if at most `enabled` changes
 /// @param difference empty if nothing changes
 /// @param awaited Directors that must connect before this cluster can be created
+/// @param rollout the `planned_rollout` of the dry run; null for none
 record PlannedChange(
         ManifestEntry entry,
         @Nullable JsonObject current,
         @Nullable JsonObject body,
         List<String> difference,
-        List<String> awaited) {
+        List<String> awaited,
+        @Nullable JsonObject rollout) {
 
     String result() {
         return current == null ? "created" : difference.isEmpty() ? "unchanged" : "changed";
     }
 
     String describe() {
+        var effect = rollout == null ? "" : "\n! " + ControlCharacterEscaper.escapeLine(rollout.getString("detail"));
         return difference.isEmpty()
                 ? ""
-                : entry + (current == null ? " (new)\n" : "\n") + String.join("\n", difference) + "\n\n";
+                : entry + (current == null ? " (new)\n" : "\n") + String.join("\n", difference) + effect + "\n\n";
+    }
+
+    /// Adds the planned rollout to output for programs.
+    JsonObject withRollout(JsonObject output) {
+        return rollout == null ? output : output.put("planned_rollout", rollout);
     }
 
     /// Makes the change. Returns the object after it.

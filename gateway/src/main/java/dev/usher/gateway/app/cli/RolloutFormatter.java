@@ -31,6 +31,10 @@ record RolloutFormatter(ZoneId zone) {
         var lines = new ArrayList<>(List.of(headline(status)));
         addParagraph(lines, directorLines(status));
         addParagraph(lines, lineIfAny(status.getString("reason")));
+        addParagraph(
+                lines,
+                lineIfAny(status.getJsonObject("version_mismatch", JsonObject.of())
+                        .getString("detail")));
         var next = status.getJsonObject("next");
         if (next != null) {
             var start = next.getValue("starts_at") == null ? "" : " at " + time(next, "starts_at");

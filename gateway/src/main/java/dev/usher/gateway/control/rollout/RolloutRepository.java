@@ -6,6 +6,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.GrowthRules;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
+import dev.usher.gateway.control.rollout.plan.PlannedRollout;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
@@ -105,6 +106,29 @@ public final class RolloutRepository {
                 .completeOnTimeout(fallback, READ_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
+    /// What storing `changed` would do to its Directors' versions; empty for nothing. A disabled cluster also names
+    /// a rollout that was planned before, because `usher apply` may enable it next.
+    public CompletableFuture<Optional<PlannedRollout>> plannedBy(ClusterSettings changed) {
+        var update = changed.policies().update();
+        if (update == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return store.read(transaction -> {
+            var present = sidecars(transaction, changed.name())
+                    .map(ClusterSidecars::update)
+                    .orElse(null);
+            if (changed.enabled() && present != null && present.values().equals(update.values())) {
+                return Optional.empty();
+            }
+            var stored = StoredClusterUpdate.read(transaction, changed.name(), ticker);
+            long now = stored.readMillis();
+            var before = stored.state().withSettingsOf(observer.gateway(), present, now);
+            // Observing restarts the soak of a Director that is not available, so it must see the real ones.
+            var observed = observer.observe(cluster(transaction, changed.name()).orElse(changed), stored, transaction);
+            return Optional.ofNullable(PlannedRollout.ofSettings(before, observer.gateway(), update, observed, now));
+        });
+    }
+
     /// No coordinator remembers a view of a pool, which is known to be idle without the store.
     private Optional<RolloutView> viewOfPool(ClusterName name) {
         var nothing = new StoredClusterUpdate(
@@ -114,7 +138,7 @@ public final class RolloutRepository {
                         cluster.name().equals(name) && cluster.sidecars().isEmpty())
                 .findFirst()
                 .map(pool -> observer.observe(pool, Set.of(), observer.directorStatuses(), Set.of()))
-                .map(observed -> new RolloutView(name, nothing, observed, null, null));
+                .map(observed -> new RolloutView(name, null, nothing, observed, null, null));
     }
 
     static boolean isStoreAway(Throwable failure) {

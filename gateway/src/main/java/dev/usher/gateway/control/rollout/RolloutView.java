@@ -2,6 +2,7 @@ package dev.usher.gateway.control.rollout;
 
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
 import dev.usher.gateway.control.rollout.plan.UpcomingRollout;
+import dev.usher.gateway.control.rollout.plan.VersionMismatch;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
@@ -11,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The updates of one cluster as operators see them at one moment. *Immutable.*
 ///
+/// @param update the cluster's settings; null for none
 /// @param upcoming null if no version waits
 /// @param coordinator name of the gateway that holds the lease; null if none does
 public record RolloutView(
         ClusterName cluster,
+        @Nullable RollingUpdateSettings update,
         StoredClusterUpdate stored,
         ObservedCluster observed,
         @Nullable UpcomingRollout upcoming,
@@ -33,6 +36,7 @@ public record RolloutView(
         var lease = stored.state().lease();
         return new RolloutView(
                 cluster,
+                update,
                 stored,
                 observed,
                 stored.state().upcoming(update, observed, now),
@@ -47,7 +51,14 @@ public record RolloutView(
         }
         var waiting =
                 stored.state().withRollout(active.waitingFor("this gateway gets no timely answer from the store"));
-        return new RolloutView(cluster, stored.withState(waiting), observed, upcoming, coordinator);
+        return new RolloutView(cluster, update, stored.withState(waiting), observed, upcoming, coordinator);
+    }
+
+    /// Null also while a rollout runs, which shows the versions itself.
+    public @Nullable VersionMismatch mismatch() {
+        return update == null || stored.state().active() != null
+                ? null
+                : VersionMismatch.of(update.version(), observed);
     }
 
     public ClusterUpdateStatus status() {

@@ -2346,6 +2346,7 @@ components:
         access: {$ref: "#/components/schemas/Access"}
         services: {$ref: "#/components/schemas/ServiceSettings"}
         update: {$ref: "#/components/schemas/Update"}
+        planned_rollout: {$ref: "#/components/schemas/PlannedRollout"}
         cluster_update_status: {enum: [idle, scheduled, running, waiting, paused, rolling_back, completed, failed, aborted, undone], description: "The state of the latest rollout; scheduled if none runs and one is going to start"}
         created_at: {$ref: "#/components/schemas/OptionalTime"}
         balancing: {$ref: "#/components/schemas/Balancing"}
@@ -2837,6 +2838,15 @@ components:
         skipped: {type: array, items: {$ref: "#/components/schemas/Name"}}
         ledger: {$ref: "#/components/schemas/Ledger"}
         steps: {type: array, items: {$ref: "#/components/schemas/RolloutStep"}}
+    PlannedRollout:
+      type: object
+      description: Only in a dry run that starts a rollout, or that changes `update` or a disabled cluster while a Director needs `update.version`
+      required: [version, starts, downgrade, detail]
+      properties:
+        version: {type: string}
+        starts: {type: boolean, description: "Whether the rollout starts without a further step, now or later"}
+        downgrade: {type: boolean, description: Whether the change asks for a lower version than a Director has}
+        detail: {type: string}
     RolloutStatus:
       allOf:
         - {$ref: "#/components/schemas/Rollout"}
@@ -2853,6 +2863,13 @@ components:
                 reason: {type: string}
                 starts_at: {$ref: "#/components/schemas/OptionalTime"}
                 queued: {type: boolean, description: Whether an operator asked for it during this rollout}
+            planned_rollout: {$ref: "#/components/schemas/PlannedRollout"}
+            version_mismatch:
+              type: object
+              description: Only while no rollout runs and a Director has another version than `update.version`
+              properties:
+                version: {type: string}
+                detail: {type: string}
             directors:
               type: array
               items:

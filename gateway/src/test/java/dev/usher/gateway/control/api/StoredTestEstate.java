@@ -25,6 +25,7 @@ import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
@@ -77,6 +78,7 @@ public final class StoredTestEstate implements AutoCloseable {
     private final ScheduledExecutorService timerThread = Executors.newSingleThreadScheduledExecutor();
     private final DeclaredClustersAndListeners declarations;
     private final Store store;
+    private final ClusterStateTracker clusterStates;
     private final StoreApiDependencies storeDependencies;
 
     public StoredTestEstate(Path folder) {
@@ -96,7 +98,7 @@ public final class StoredTestEstate implements AutoCloseable {
                 store.writeInternalState(StoredTestEstate::recordNoClosedConnections);
             }
         });
-        var clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
+        this.clusterStates = new ClusterStateTracker(configuration.clusters(), ticker);
         var rollouts = new RolloutRepository(
                 store,
                 clusterStates,
@@ -180,6 +182,14 @@ public final class StoredTestEstate implements AutoCloseable {
                          "directors": [{"name": "d-1"}, {"name": "d-2"}, {"name": "d-3"}]}
                         """, false));
         return this;
+    }
+
+    /// Rollouts see a sidecar with an update driver, whose Director runs this version.
+    public void reportVersion(String director, String version) {
+        var status = Status.newBuilder().setCanUpdate(true).setVersion(version).build();
+        clusterStates.putSidecarReport(
+                new DirectorName(director),
+                new SidecarStatusReport(DirectorRosterEntry.State.HEALTHY, version, 0, 3, 3, status, ticker.nanos()));
     }
 
     void director(String name, int number) {

@@ -28,6 +28,16 @@ public record ObservedCluster(boolean enabled, List<ObservedDirector> directors,
         return null;
     }
 
+    /// As it would be if it were enabled, which is taken to enable all its Directors.
+    ObservedCluster asEnabled() {
+        return enabled
+                ? this
+                : new ObservedCluster(
+                        true,
+                        directors.stream().map(ObservedDirector::asEnabled).toList(),
+                        liveGateways);
+    }
+
     public int count(Predicate<ObservedDirector> condition) {
         int count = 0;
         for (var director : directors) {

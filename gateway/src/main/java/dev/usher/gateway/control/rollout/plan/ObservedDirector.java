@@ -47,6 +47,10 @@ public record ObservedDirector(
         return isHeldBySidecar() || (takenOut && enabled && health != Health.UNHEALTHY);
     }
 
+    ObservedDirector asEnabled() {
+        return new ObservedDirector(name, version, true, health, takenOut, inFlight, availableMillis, traffic, sidecar);
+    }
+
     boolean servesVersion(String expected) {
         return sidecar != null && isAvailable() && VersionSyntax.isSame(version, expected);
     }

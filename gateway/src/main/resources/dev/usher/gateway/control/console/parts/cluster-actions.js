@@ -10,6 +10,7 @@ import { openDialog, toast } from '../ui/overlays.js';
 import { askToGrow } from './growth.js';
 import { confirmDeletion, warningsOf } from './object-dialog.js';
 import { addAction } from './pool.js';
+import { askToDowngrade } from './rollout.js';
 
 const DEVICES_NAMED_MAX = 10;
 
@@ -91,7 +92,7 @@ const askForVersion = (name) =>
     body: (form) => html`
       <p>
         One Director at a time is drained, updated and verified. One that fails goes back, and the update stops.
-        Automatic updates to another version rest until their settings change.
+        Automatic updates to another version rest until the settings name a new one.
       </p>
       ${field(form, '/version', 'Version')} ${checkbox(form, '/canary', 'Pause after the first Director')}
       ${checkbox(form, '/allow_version_skip', 'Allow skipping versions')}
@@ -103,8 +104,13 @@ const askForVersion = (name) =>
         canary: form.get('/canary') ? 1 : undefined,
         allow_version_skip: form.get('/allow_version_skip') || undefined,
       };
-      await send('POST', `/clusters/${name}/rollout/start`, { body });
-      await navigate(objectUrl('clusters', name));
+      const path = `/clusters/${name}/rollout/start`;
+      const start = async () => {
+        await send('POST', path, { body });
+        await navigate(objectUrl('clusters', name));
+      };
+      const { planned_rollout: planned } = await send('POST', path, { body, query: { dry_run: true } });
+      return planned?.downgrade ? askToDowngrade(name, planned, start) : start();
     },
   });
 

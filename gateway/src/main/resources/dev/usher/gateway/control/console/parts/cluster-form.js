@@ -6,6 +6,10 @@ import { redraw, reload } from '../page.js';
 import { button, notice, table } from '../ui/elements.js';
 import { Form, isWithin, onSubmit, otherErrors, submitButton } from '../ui/form.js';
 import { toast } from '../ui/overlays.js';
+import { warningsOf } from './object-dialog.js';
+import { askToDowngrade } from './rollout.js';
+
+const TYPING_PAUSE_MS = 300;
 
 const same = (a, b) => String(a ?? '') === String(b ?? '');
 
@@ -16,6 +20,10 @@ const same = (a, b) => String(a ?? '') === String(b ?? '');
 export class ClusterForm extends Form {
   #base;
   #latest;
+  #previewTimer;
+
+  /** @type {{starts: boolean, detail: string} | undefined} the rollout that saving would start */
+  #preview;
 
   /** For a view that shows its fields only on request. Ends with saving or discarding. */
   opened = false;
@@ -53,6 +61,27 @@ export class ClusterForm extends Form {
 
   unsaved() {
     return this.#edits().length > 0 && 'Your changes are not saved.';
+  }
+
+  /** Once the typing pauses, asks the gateway which rollout the edits would start. */
+  onChange() {
+    clearTimeout(this.#previewTimer);
+    this.#preview = undefined;
+    const timer = setTimeout(async () => {
+      if (!this.edited('/update')) return;
+      // Mistakes are shown when the user saves.
+      const planned = await this.#plannedRollout({ update: this.write(this, this.#base.cluster).update }).catch(() => {});
+      if (timer !== this.#previewTimer || !this.edited('/update')) return;
+      this.#preview = planned;
+      redraw();
+    }, TYPING_PAUSE_MS);
+    this.#previewTimer = timer;
+  }
+
+  /** @param {{update?: object | null}} body of the PATCH request */
+  async #plannedRollout(body) {
+    if (!body.update) return undefined;
+    return (await send('PATCH', `/clusters/${this.name}`, { body, query: { dry_run: true } })).planned_rollout;
   }
 
   /** The form with the `fields()` in it, for what `load` has returned. */
@@ -94,6 +123,7 @@ export class ClusterForm extends Form {
     this.#base = this.#latest;
     this.values = { ...this.#latest.values };
     this.errors = [];
+    this.#preview = undefined;
   }
 
   /** Applies the edits to the latest revision. In a list, the additions and removals of both sides count. */
@@ -106,15 +136,28 @@ export class ClusterForm extends Form {
     });
     this.#reset();
     Object.assign(this.values, Object.fromEntries(merged));
+    this.onChange();
     redraw();
     document.querySelector('.save .primary')?.focus();
   }
 
   async #save() {
     if (!this.#edits().length || this.#base.key !== this.#latest.key) return;
-    const { cluster, activity } = this.#base;
-    const body = this.write(this, cluster);
+    const base = this.#base;
+    const body = this.write(this, base.cluster);
     const sent = { ...this.values };
+    const planned = await this.#plannedRollout(body);
+    const store = () => this.#store(base, body, sent, planned);
+    return planned?.downgrade ? askToDowngrade(this.name, planned, () => this.submit(store)) : store();
+  }
+
+  /**
+   * @param {{cluster: {revision: number}, activity: object[]}} base what the edits are based on
+   * @param {object} body
+   * @param {Record<string, unknown>} sent the values that the body was made of
+   * @param {{starts: boolean, detail: string}} [planned]
+   */
+  async #store({ cluster, activity }, body, sent, planned) {
     try {
       const saved = await send('PATCH', `/clusters/${this.name}`, { body, revision: cluster.revision });
       const typedMeanwhile = Object.entries(this.values).filter(([pointer, value]) => !same(value, sent[pointer]));
@@ -122,7 +165,7 @@ export class ClusterForm extends Form {
       this.#reset();
       Object.assign(this.values, Object.fromEntries(typedMeanwhile));
       this.opened &&= this.#edits().length > 0;
-      toast([`${this.name} is saved`, ...(saved.warnings ?? []).map((warning) => warning.detail)].join('. '));
+      toast([`${this.name} is saved`, ...warningsOf(saved), ...(planned?.starts ? [planned.detail] : [])].join('. '));
     } catch (error) {
       if (error.status !== 412) throw error;
       return reload();
@@ -152,6 +195,7 @@ export class ClusterForm extends Form {
       `${this.#base.labels[pointer]}: ${change(this.#base.values[pointer], this.values[pointer], pointer)}`;
     return html`
       <div class="save">
+        ${this.#preview ? notice(this.#preview.starts ? 'warn' : 'off', this.#preview.detail) : nothing}
         ${otherErrors(this)} ${submitButton(this, `Save ${count(edits.length, 'change')}`)} ${discard}
         <span class="muted">${edits.map(describe).join('; ')}</span>
       </div>

@@ -36,7 +36,7 @@ export const updateSpans = ({ steps }) =>
   }));
 
 export function rolloutSection(rollout, cluster) {
-  const next = upcoming(rollout.next);
+  const next = upcoming(rollout);
   if (rollout.id === null) return next;
   const { state, from, to, reason } = rollout;
   const needsSomebody = ['paused', 'waiting'].includes(state) || cluster.condition.state === 'update_failed';
@@ -80,13 +80,27 @@ function shortReason(reason) {
   return alike && parts.length > 1 ? `${sentence(parts[0])} The same for ${parts.length - 1} more.` : sentence(reason);
 }
 
-function upcoming(next) {
-  if (!next) return nothing;
-  const text = next.starts_at
+function upcoming({ next, version_mismatch: mismatch }) {
+  const text = next?.starts_at
     ? `The update to ${next.version} starts at ${time(next.starts_at)}.`
-    : sentence(`${next.queued ? 'The next' : 'The automatic'} update to ${next.version} waits: ${next.reason}`);
-  return html`<p class="upcoming muted">${text}</p>`;
+    : next && sentence(`${next.queued ? 'The next' : 'The automatic'} update to ${next.version} waits: ${next.reason}`);
+  if (mismatch) return html`<div class="upcoming">${notice('off', html`<strong>${mismatch.detail}</strong> ${text}`)}</div>`;
+  return text ? html`<p class="upcoming muted">${text}</p>` : nothing;
 }
+
+/**
+ * @param {string} name of the cluster
+ * @param {{version: string, detail: string}} planned the `planned_rollout` of a dry run
+ * @param {() => Promise<unknown>} run makes the change
+ */
+export const askToDowngrade = (name, planned, run) =>
+  openDialog({
+    title: `Downgrade ${name} to ${planned.version}?`,
+    body: () => html`<p>${planned.detail}</p>`,
+    confirm: `Downgrade to ${planned.version}`,
+    danger: true,
+    run,
+  });
 
 /** One bar for each of `total` stages: the first `done` are grey, and the next one is blue if it is `busy`. */
 const bars = (total, done, busy) =>

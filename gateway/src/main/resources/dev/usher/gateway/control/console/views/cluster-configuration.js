@@ -129,10 +129,7 @@ function sections(form, cluster) {
     Object.entries(keys).map(([key, [label, hint, placeholder]]) =>
       field(form, `/update/${key}`, label, { hint, placeholder }),
     );
-  const version = () =>
-    field(form, '/update/version', 'Version', {
-      hint: method === 'immediate' ? 'Saving starts the update to this version' : 'For all Directors',
-    });
+  const version = () => field(form, '/update/version', 'Version', { hint: 'For all Directors' });
   const column = (label, key, look) => [
     label,
     (director) =>

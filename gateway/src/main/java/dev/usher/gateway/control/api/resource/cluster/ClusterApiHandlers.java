@@ -12,6 +12,7 @@ import static dev.usher.gateway.core.model.Permission.CLUSTER_UPDATE;
 
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.api.operation.ApiListFilter;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
@@ -26,6 +27,7 @@ import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory.Change;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.cluster.DirectorInventory.InventoryCluster;
+import dev.usher.gateway.control.rollout.plan.PlannedRollout;
 import dev.usher.gateway.control.store.ClusterRow;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// API handlers that list, show, create, change and delete clusters and their allow-lists. *Thread-safe.*
 public record ClusterApiHandlers(InventoryReader reader, StoreApiHandlerFactory storeHandlers) {
@@ -45,10 +48,10 @@ public record ClusterApiHandlers(InventoryReader reader, StoreApiHandlerFactory 
     public List<ApiOperation> operations() {
         var mayRead = OperationAccessRule.of(CLUSTER_READ);
         var mayUpdate = OperationAccessRule.of(CLUSTER_UPDATE);
-        var create = change(
+        var create = changeOfSettings(
                 (store, request) -> store.clusters().create(request.author(), request.bodyText(), request.dryRun()),
                 row -> changed(row).createdAt(CLUSTERS + "/" + row.name()));
-        var update = change(
+        var update = changeOfSettings(
                 (store, request) -> store.clusters()
                         .update(
                                 request.author(),
@@ -125,6 +128,20 @@ public record ClusterApiHandlers(InventoryReader reader, StoreApiHandlerFactory 
 
     private <T> ApiOperation.RequestHandler change(Change<T> change, Function<T, JsonResponse> success) {
         return storeHandlers.changeHandler(change, ApiRequest::clusterNotFound, success);
+    }
+
+    /// Its dry run also names the rollout that the change would start.
+    private ApiOperation.RequestHandler changeOfSettings(
+            Change<ClusterRow> change, Function<ClusterRow, JsonResponse> success) {
+        record Planned(@OmittedIfNull @Nullable PlannedRollout plannedRollout) {}
+        var real = change(change, success);
+        var dryRun = change(change, row -> {
+            var rollouts =
+                    Objects.requireNonNull(storeHandlers.storeDependencies()).rollouts();
+            return success.apply(row)
+                    .with(new Planned(rollouts.plannedBy(row.settings()).join().orElse(null)));
+        });
+        return request -> (request.dryRun() ? dryRun : real).handle(request);
     }
 
     private JsonResponse changed(ClusterRow row) {

@@ -9,6 +9,7 @@ import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.rollout.RolloutEditor;
 import dev.usher.gateway.control.rollout.RolloutView;
+import dev.usher.gateway.control.rollout.plan.PlannedRollout;
 import dev.usher.gateway.core.model.Permission;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,26 @@ public record RolloutApiHandlers(StoreApiHandlerFactory storeHandlers) {
     }
 
     private ApiOperation.RequestHandler command(RolloutEditor.Action action) {
-        return storeHandlers.<RolloutView>changeHandler(
-                (store, request) -> store.rollouts()
-                        .editor()
-                        .command(request.author(), request.clusterName(), action, request.bodyText(), request.dryRun()),
-                ApiRequest::clusterNotFound,
-                view -> RolloutResponse.latest(view).withStatus(202));
+        return request -> storeHandlers
+                .<RolloutView>changeHandler(
+                        (store, _) -> store.rollouts()
+                                .editor()
+                                .command(
+                                        request.author(),
+                                        request.clusterName(),
+                                        action,
+                                        request.bodyText(),
+                                        request.dryRun()),
+                        ApiRequest::clusterNotFound,
+                        view -> request.dryRun() && action == RolloutEditor.Action.START
+                                ? withPlan(view)
+                                : RolloutResponse.latest(view).withStatus(202))
+                .handle(request);
+    }
+
+    private static ApiResponse.JsonResponse withPlan(RolloutView started) {
+        record Planned(PlannedRollout plannedRollout) {}
+        return RolloutResponse.latest(started)
+                .with(new Planned(PlannedRollout.ofStart(started.stored().state(), started.observed())));
     }
 }

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.rollout.RolloutView;
 import dev.usher.gateway.control.rollout.plan.Rollout;
 import dev.usher.gateway.control.rollout.plan.RolloutStep;
+import dev.usher.gateway.control.rollout.plan.VersionMismatch;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
@@ -66,6 +67,7 @@ record RolloutResponse(
             ClusterName cluster,
             @Nullable String coordinator,
             @Nullable Next next,
+            @OmittedIfNull @Nullable VersionMismatch versionMismatch,
             List<Versions> directors) {}
 
     private record Next(
@@ -85,7 +87,8 @@ record RolloutResponse(
         var directors = view.observed().directors().stream()
                 .map(director -> new Versions(director.name(), director.version(), scheduled.get(director.name())))
                 .toList();
-        return JsonResponse.ok(latest).with(new Present(view.cluster(), view.coordinator(), next(view), directors));
+        return JsonResponse.ok(latest)
+                .with(new Present(view.cluster(), view.coordinator(), next(view), view.mismatch(), directors));
     }
 
     static RolloutResponse of(Rollout rollout, Map<Integer, TrafficLedger> ledgers) {
