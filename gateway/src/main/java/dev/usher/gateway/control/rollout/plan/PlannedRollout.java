@@ -43,9 +43,9 @@ public record PlannedRollout(String version, boolean starts, boolean downgrade, 
         var from = replacedVersions(version, active, cluster.asEnabled());
         if (!upcoming.startsByItself()) {
             // A newly named version is installed once the obstacle is gone.
-            var named = before.automatic().version();
-            boolean downgrade = !VersionSyntax.isSame(named, version)
-                    && isDowngrade(from.isEmpty() ? List.of(named) : from, version);
+            var named = before.automatic();
+            var lastKnown = from.isEmpty() && named.reached() ? List.of(named.version()) : from;
+            boolean downgrade = !named.names(version) && isDowngrade(lastKnown, version);
             return new PlannedRollout(
                     version, false, downgrade, "No rollout to " + version + " starts now: " + upcoming.reason() + ".");
         }
