@@ -43,7 +43,62 @@ class ConsoleRolloutIT extends BrowserTestCase {
             skipAndUndo(page);
             configure(quickstart, "health_timeout", "3s");
             startABrokenVersion(page);
+            configure(quickstart, "health_timeout", "60s");
+            editAfterAnUpdateByHand(page);
+            downgradeAfterAQuestion(page, quickstart);
         }
+    }
+
+    private static void editAfterAnUpdateByHand(Page page) {
+        askForUpdate(page, "1.1.0");
+        button(page, "Start update").click();
+        assertThat(heading(page, "Update from 1.0.0 to 1.1.0 is complete")).isVisible();
+
+        link(page, "Cluster Configuration").click();
+        page.getByLabel("Health timeout").fill("61s");
+        assertThat(page.getByText("No rollout to 1.0.0 starts now: 1.1.0 was started by hand"))
+                .isVisible();
+        save(page);
+
+        link(page, "Cluster Details").click();
+        assertThat(page.getByText("The settings name version 1.0.0, but all Directors run 1.1.0."))
+                .isVisible();
+        assertUsable(page);
+    }
+
+    private static void downgradeAfterAQuestion(Page page, ConsoleQuickstart quickstart) {
+        var planned = "This change starts a rollout from 1.1.0 to 1.0.0 now. That is a downgrade.";
+        askForUpdate(page, "1.0.0");
+        button(page, "Start update").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(planned);
+        button(page, "Cancel").click();
+
+        link(page, "Cluster Configuration").click();
+        page.getByLabel("Version").fill("1.1.0");
+        save(page);
+        page.getByLabel("Version").fill("1.0.0");
+        assertThat(page.getByText(planned)).isVisible();
+        button(page, "Save 1 change").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(planned);
+        assertUsable(page);
+        button(page, "Cancel").click();
+        assertThat(quickstart
+                        .api()
+                        .get("/clusters/quickstart")
+                        .getJsonObject("update")
+                        .getString("version"))
+                .isEqualTo("1.1.0");
+
+        button(page, "Save 1 change").click();
+        button(page, "Downgrade to 1.0.0").click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        link(page, "Cluster Details").click();
+        assertThat(page.getByText("Update from 1.1.0 to 1.0.0")).isVisible();
+    }
+
+    private static void save(Page page) {
+        button(page, "Save 1 change").click();
+        assertThat(button(page, "Save 1 change")).hasCount(0);
     }
 
     private static void startAndFollow(Page page, ConsoleQuickstart quickstart) {

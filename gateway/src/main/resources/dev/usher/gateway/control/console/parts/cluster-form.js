@@ -81,7 +81,14 @@ export class ClusterForm extends Form {
   /** @param {{update?: object | null}} body of the PATCH request */
   async #plannedRollout(body) {
     if (!body.update) return undefined;
-    return (await send('PATCH', `/clusters/${this.name}`, { body, query: { dry_run: true } })).planned_rollout;
+    const options = { body, revision: this.#base.cluster.revision, query: { dry_run: true } };
+    try {
+      return (await send('PATCH', `/clusters/${this.name}`, options)).planned_rollout;
+    } catch (error) {
+      // Saving is then refused too, and shows the conflict.
+      if (error.status === 412) return undefined;
+      throw error;
+    }
   }
 
   /** The form with the `fields()` in it, for what `load` has returned. */
