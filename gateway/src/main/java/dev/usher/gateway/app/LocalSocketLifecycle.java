@@ -58,8 +58,7 @@ final class LocalSocketLifecycle {
     private static String advice(LocalSocket socket) {
         var folder = LocalSocket.parentFolder();
         if (isPrivateMount(folder)) {
-            return "commands need a login, as this process has a private " + folder
-                    + "; under systemd, add RuntimeDirectory=usher to its unit";
+            return "commands need \"usher login\" or an API token, as this process has a private " + folder;
         }
         return "as user " + socket.owner().getName() + " on this machine, run \"usher status\" to see the traffic, or"
                 + " \"usher console\" for a link to the console";

@@ -91,21 +91,13 @@ class OneLineStartIT {
     @Test
     @Tag("soak")
     @Tag("control")
-    void theLogAdvisesOnlyCommandsThatFindAGatewayWithPrivateTemporaryFiles() {
+    void aGatewayWithPrivateTemporaryFilesAdvisesALogin() {
         var line = "gateway --health-check none --admin 127.0.0.1:0 --listen 127.0.0.1:0 --to 127.0.0.1:1";
         var privateFiles = "mount -t tmpfs none $0/t && ";
-        shell("install -d -o " + OWNER + " $0/run/usher");
-        var sharedRun = "mount --bind $0/run /run && ";
 
-        var hidden = await(withOwnMounts(privateFiles + script(OWNER, "", line)), " started;");
-        var unit = await(
-                withOwnMounts(privateFiles + sharedRun + script(OWNER, "RUNTIME_DIRECTORY=/run/usher", line)),
-                " started;");
+        var hidden = await(withOwnMounts(privateFiles + script(OWNER, line)), " started;");
 
-        assertThat(hidden.output()).contains("RuntimeDirectory=usher").doesNotContain("usher status");
-        assertThat(unit.output()).contains("as user " + OWNER, "usher status");
-        await(withOwnMounts(sharedRun + script(OWNER, "", "console")), "/login#link=");
-        await(withOwnMounts(sharedRun + script(0, "", "get directors")), "sudo -u '#" + OWNER + "' usher get");
+        assertThat(hidden.output()).contains("usher login").doesNotContain("usher status", "usher console");
     }
 
     private JavaProcess withOwnMounts(String script) {
@@ -152,11 +144,11 @@ class OneLineStartIT {
     }
 
     private JavaProcess usher(int user, String line) {
-        return start(script(user, "", line));
+        return start(script(user, line));
     }
 
-    private static String script(int user, String variables, String line) {
-        return "cd $0 && ulimit -n 1024 && exec env -i USHER_WARM_UP=false " + variables + " " + as(user) + " "
+    private static String script(int user, String line) {
+        return "cd $0 && ulimit -n 1024 && exec env -i USHER_WARM_UP=false " + as(user) + " "
                 + System.getProperty("java.home")
                 + "/bin/java @jvm.options -XX:TieredStopAtLevel=1 -Xmx192m -Djava.io.tmpdir=$0/t -jar usher.jar "
                 + line;

@@ -29,27 +29,19 @@ import jdk.net.ExtendedSocketOptions;
 
 /// The Unix socket on which a gateway serves the management API to its own user. *Immutable;* its methods block.
 ///
-/// It lies in a private folder among the temporary files, or in the runtime folder of the systemd unit, where commands
-/// find it without the gateway's file. The folder's name is random, so no other user can take it first.
+/// It lies in a private folder among the temporary files, where commands find it without the gateway's file. The
+/// folder's name is random, so that no other user can take it first.
 ///
 /// @param owner the user of its folder; outside this class always that of this process
 public record LocalSocket(Path path, UserPrincipal owner) {
 
     private static final Pattern FOLDER = Pattern.compile("usher-(\\d{1,10})-\\d+");
     private static final String FILE = "api";
-    private static final Path UNIT_FOLDER = Path.of("/run/usher");
+
     private static final int SOCKETS_MAX = 1024;
     private static final int RESPONSE_BYTES_MAX = 16 << 20;
 
-    /// Where this process creates its folder.
     public static Path parentFolder() {
-        var granted = System.getenv().getOrDefault("RUNTIME_DIRECTORY", "");
-        return List.of(granted.split(":")).contains(UNIT_FOLDER.toString()) && Files.isWritable(UNIT_FOLDER)
-                ? UNIT_FOLDER
-                : temporaryFolder();
-    }
-
-    private static Path temporaryFolder() {
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
@@ -78,14 +70,7 @@ public record LocalSocket(Path path, UserPrincipal owner) {
     }
 
     private static List<LocalSocket> find(boolean own) {
-        return Stream.of(temporaryFolder(), UNIT_FOLDER)
-                .distinct()
-                .flatMap(parent -> findIn(parent, own).stream())
-                .toList();
-    }
-
-    private static List<LocalSocket> findIn(Path parent, boolean own) {
-        try (var entries = Files.list(parent)) {
+        try (var entries = Files.list(parentFolder())) {
             var user = currentUser();
             return entries.filter(folder ->
                             FOLDER.matcher(String.valueOf(folder.getFileName())).matches())
