@@ -28,7 +28,7 @@ public final class EndpointHealth {
     private final AtomicInteger refusedDatagrams = new AtomicInteger();
     private final HoldStatus hold = new HoldStatus();
 
-    /// Whether the port has ever sent HTTP/2 settings.
+    /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
     public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
 
     /// Changed by [InFlightSlot] only.

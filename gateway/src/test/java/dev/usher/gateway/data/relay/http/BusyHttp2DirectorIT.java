@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -176,6 +177,26 @@ class BusyHttp2DirectorIT {
 
             busy.set(false);
             ConnectionFaults.await("it returns", () -> endpoint.ejection() == null);
+        }
+    }
+
+    @Test
+    void aPortThatNowAnswersInHttp1IsNotEjected() throws IOException {
+        try (var gateway = options().start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            call(client, 1);
+            try (var director = RawHttp2Connection.accept(port)) {
+                serve(director);
+                director.goAway(1, Http2Error.NO_ERROR).endsWithError(0);
+            }
+            call(client, 3);
+
+            try (var director = port.accept()) {
+                director.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
+
+                assertThat(gateway.logEntry(1).cause()).isEqualTo(RejectionCause.DIRECTOR_WITHOUT_HTTP2);
+                assertThat(gateway.ejected()).isEmpty();
+            }
         }
     }
 

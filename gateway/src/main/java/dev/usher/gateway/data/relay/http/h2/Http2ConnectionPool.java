@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
+    static final String INVALID = "sent invalid HTTP/2: ";
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
@@ -46,6 +47,7 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     /// Null if the last attempt to connect has succeeded.
     private @Nullable ConnectFailure lastFailure;
 
+    private long failedNanos;
     private long pausedUntilNanos;
 
     private record Waiting(ConnectCallback callback, Duration timeout, long sinceNanos) {}
@@ -74,8 +76,12 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
         return lastFailure != null && pausedUntilNanos - loop.ticker.nanos() > 0;
     }
 
+    /// For an exchange without a free stream, an attempt is better than a long pause.
     private boolean mayOpenAnother() {
-        return !isFull() && (ready.isEmpty() || !isPaused());
+        return !isFull()
+                && (ready.isEmpty()
+                        || !isPaused()
+                        || leastLoaded() == null && loop.ticker.nanos() - failedNanos >= PAUSE.toNanos());
     }
 
     @Override
@@ -135,7 +141,7 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
         endpoint.open(connection, UpstreamEndpoint.HTTP2, timeout, failure -> {
             if (failure != null) {
                 openCount--;
-                onConnectFailure(connection, failure);
+                onConnectFailure(connection, failure, failure.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2);
             } else {
                 connection.channel().closeFuture().addListener(_ -> openCount--);
             }
@@ -143,9 +149,14 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     }
 
     /// A Director that accepts no further connection may still take requests on those that it has.
-    private void onConnectFailure(Http2UpstreamHandler connection, ConnectFailure found) {
+    ///
+    /// @param otherProtocol whether its answer shows that the port speaks something else now
+    private void onConnectFailure(Http2UpstreamHandler connection, ConnectFailure found, boolean otherProtocol) {
         if (!connecting.remove(connection)) {
             return;
+        }
+        if (otherProtocol) {
+            hasSpokenHttp2.set(false);
         }
         var failure = found.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2 && hasSpokenHttp2.get()
                 ? new ConnectFailure(
@@ -153,8 +164,9 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
                 : found;
         boolean timedOut = found.kind() == ConnectFailure.Kind.TIMED_OUT;
         lastFailure = failure;
-        pausedUntilNanos = loop.ticker.nanos() + (timedOut ? pause.next() : PAUSE).toNanos();
-        if (ready.isEmpty()) {
+        failedNanos = loop.ticker.nanos();
+        pausedUntilNanos = failedNanos + (timedOut ? pause.next() : PAUSE).toNanos();
+        if (ready.isEmpty() && connecting.isEmpty()) {
             failWaiting(failure, _ -> true);
         } else {
             serveWaiting();
@@ -215,7 +227,8 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
         } else {
             onConnectFailure(
                     connection,
-                    new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, reason.equals(SETTINGS_LATE)));
+                    new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, reason.equals(SETTINGS_LATE)),
+                    reason.startsWith(INVALID));
         }
     }
 

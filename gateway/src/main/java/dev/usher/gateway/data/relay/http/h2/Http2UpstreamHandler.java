@@ -262,7 +262,7 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     @Override
     void closeWithError(Http2Error error, String problem) {
-        endReason = "sent invalid HTTP/2: " + problem;
+        endReason = Http2ConnectionPool.INVALID + problem;
         retire();
         super.closeWithError(error, problem);
     }
