@@ -30,6 +30,7 @@ public final class DirectorRuntimeState {
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
     private volatile boolean trafficAnswered;
     private volatile @Nullable HeldSpans heldSpans;
+    private volatile boolean leavesSpansUnanswered;
 
     /// When a Director last took spans, and for how long it may hold them.
     private record HeldSpans(long sentNanos, long takenNanos, long lingerNanos) {}
@@ -86,6 +87,17 @@ public final class DirectorRuntimeState {
     /// Notes that it has taken a part of a trace export, which a sampler holds for up to `lingerNanos`.
     public void recordSpansTaken(long sentNanos, long nowNanos, long lingerNanos) {
         heldSpans = new HeldSpans(sentNanos, nowNanos, lingerNanos);
+        leavesSpansUnanswered = false;
+    }
+
+    /// Notes that a sender has given up on a part that was overdue here.
+    public void recordSpansUnanswered() {
+        leavesSpansUnanswered = true;
+    }
+
+    /// Whether that has happened since it last took spans.
+    public boolean leavesSpansUnanswered() {
+        return leavesSpansUnanswered;
     }
 
     public boolean hasTakenSpansSince(long nanos) {

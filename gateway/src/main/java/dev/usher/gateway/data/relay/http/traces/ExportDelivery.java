@@ -308,15 +308,19 @@ final class ExportDelivery {
         }
     }
 
-    /// All Directors can be slow together, and a move would then only repeat the spans.
+    /// All Directors can be slow together, and a move would then only repeat the spans. Once waiting for `owner` has
+    /// been in vain, an idle Director is better too.
     private void moveToFasterDirectors(PartRequest request, DirectorRuntimeState owner, long patienceNanos) {
         var ranking = directors.rank(
                 routed(), request.spans.without(List.of(owner), true).failed());
         var others = ranking == null ? List.<DirectorRuntimeState>of() : ranking.directors();
         var slow = others.stream()
-                .filter(other -> !other.hasTakenSpansSince(request.startedNanos, patienceNanos))
+                .filter(other -> owner.leavesSpansUnanswered()
+                        ? other.leavesSpansUnanswered()
+                        : !other.hasTakenSpansSince(request.startedNanos, patienceNanos))
                 .toList();
-        if (slow.size() < others.size()) {
+        request.overdue = slow.size() == others.size();
+        if (!request.overdue) {
             request.alsoSlow = slow;
             request.exchange().onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
         }

@@ -44,6 +44,9 @@ final class PartRequest extends OwnRequest {
 
     long startedNanos;
 
+    /// Whether it would have moved for its delay, had another Director done better.
+    boolean overdue;
+
     /// Set when the part is given up for its delay: the other Directors that would do no better.
     List<DirectorRuntimeState> alsoSlow = List.of();
     private final HttpExchange export;
@@ -110,6 +113,9 @@ final class PartRequest extends OwnRequest {
     boolean abandon(boolean timedOut) {
         if (!started) {
             return false;
+        }
+        if (overdue && owner != null && exchange().isLive()) {
+            owner.recordSpansUnanswered();
         }
         if (timedOut && exchange().isLive()) {
             exchange().onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);

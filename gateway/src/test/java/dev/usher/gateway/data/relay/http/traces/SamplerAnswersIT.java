@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,34 @@ class SamplerAnswersIT {
 
             assertThat(samplers.all).map(Samplers.Sampler::traces).isEqualTo(own);
             assertThat(gateway.ejected()).isEmpty();
+        }
+    }
+
+    @Test
+    void aPartLeavesADirectorAtWhichASenderHasWaitedInVainEvenIfTheOthersAreIdle() throws IOException {
+        var time = new ScaledTicker(1);
+        var seen = new AtomicInteger();
+        var json = "{\"resourceSpans\":[{\"scopeSpans\":[{\"spans\":[{}]}]}]}";
+        for (var sampler : samplers.all) {
+            sampler.only = _ -> seen.incrementAndGet() <= 2;
+            sampler.otherwise = _ -> {};
+        }
+        try (var gateway = samplers.gateway().ticker(time).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", "/v1/traces", false, "content-type: application/json")
+                    .data(1, json, true);
+            ConnectionFaults.await("the part has arrived", () -> seen.get() == 1);
+            time.skip(Duration.ofSeconds(10));
+            IntStream.range(0, 6).forEach(_ -> gateway.awaitPeriodicRun());
+            client.reset(1, 8);
+            assertThat(gateway.logEntry(0).retries()).isZero();
+
+            client.request(3, "POST", "/v1/traces", false, "content-type: application/json")
+                    .data(3, json, true);
+            ConnectionFaults.await("the part has arrived again", () -> seen.get() == 2);
+            time.skip(Duration.ofSeconds(5));
+
+            assertThat(client.response(3).status()).isEqualTo("200");
         }
     }
 
