@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -233,6 +234,13 @@ class ReleasedStoresIT {
         return directorHealth || (OBSERVED.contains(field) && !path.endsWith(".update") && !path.contains("/rollouts"));
     }
 
+    /// The test uses the tokens itself, and the gateway may have stored that already.
+    private static boolean isLaterUse(String path, @Nullable Object recorded, @Nullable Object found) {
+        return path.endsWith(".last_used_at")
+                && found instanceof String time
+                && (recorded == null || Instant.parse(time).isAfter(Instant.parse(recorded.toString())));
+    }
+
     /// Today's answer may have more fields than the recorded one.
     private static void compare(String path, @Nullable Object recorded, @Nullable Object found, List<String> missing) {
         if (recorded instanceof JsonObject fields && found instanceof JsonObject foundFields) {
@@ -246,7 +254,7 @@ class ReleasedStoresIT {
             for (int i = 0; i < items.size(); i++) {
                 compare(path + "[" + i + "]", items.getValue(i), foundItems.getValue(i), missing);
             }
-        } else if (!Objects.equals(recorded, found)) {
+        } else if (!Objects.equals(recorded, found) && !isLaterUse(path, recorded, found)) {
             missing.add(path + ": " + found + " (expected: " + recorded + ")");
         }
     }
