@@ -8,8 +8,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,10 +73,13 @@ final class ImportCommand {
             if (tokens.isEmpty()) {
                 throw wrongUsage("--file: " + file + " (expected: at least one token)");
             }
-            var attributes = new TreeSet<String>();
-            entries.forEach(entry -> attributes.addAll(entry.attributes().keySet()));
+            var counts = new TreeMap<String, Integer>();
+            entries.forEach(entry -> entry.attributes().keySet().forEach(name -> counts.merge(name, 1, Integer::sum)));
+            var attributes = new ArrayList<String>();
+            counts.forEach((name, count) -> attributes.add(
+                    count == tokens.size() ? name : name + " (only " + count + " of " + tokens.size() + " tokens)"));
             if (!attributes.isEmpty()) {
-                note("Attributes in the file: " + KnownNames.list(List.copyOf(attributes)));
+                note("Attributes in the file: " + KnownNames.list(attributes));
             }
             return tokens;
         }

@@ -28,6 +28,10 @@ final class TokenListReader {
     private static final Pattern NO_ATTRIBUTE = Pattern.compile(
             "expir.*|valid_(until|to)|sources?|listeners?|bytes_per_second|value|(.*_)?(token(_value)?|secret|password|guid)|(api_?)?key");
 
+    /// Such a column may mark a row whose token must not work.
+    private static final Pattern STATE =
+            Pattern.compile("(token_|is_?)?(stat(us|e)|valid|(in)?active|(enabl|disabl|revok|delet|block)ed.*)");
+
     record Entry(String name, String digest, Map<String, String> attributes) {}
 
     private List<String> columns = PLAIN_COLUMNS;
@@ -96,6 +100,9 @@ final class TokenListReader {
     }
 
     private void checkColumn(String name) {
+        if (STATE.matcher(TypedText.keyword(name)).matches()) {
+            throw mistake(": column " + name, "no such column, and only the rows of tokens that should work");
+        }
         if (NO_ATTRIBUTE.matcher(TypedText.keyword(name)).matches()) {
             throw mistake(
                     ": column " + name,

@@ -63,6 +63,8 @@ class TokenListReaderTest {
                 "name,token\na,@",
                 "name,digest,Token\na,@,hunter2",
                 "name,digest,sources\na,@,10.0.0.1",
+                "name,digest,Status\na,@,revoked",
+                "name,digest,Is enabled\na,@,no",
                 "name,digest,x,X\na,@,1,2"
             })
     void anUnclearLineIsNamedButNotShown(String text) {

@@ -34,6 +34,13 @@ class TypedTokensIT extends CommandFixture {
     }
 
     @Test
+    void anAttributeThatSomeTokensLackIsPointedOut() {
+        var result = run(IMPORT, "name,digest,tenant\na," + DIGEST + ",red\nb," + "7d".repeat(32) + ",");
+
+        assertThat(result.err()).contains("tenant (only 1 of 2 tokens)");
+    }
+
+    @Test
     void neverIsUnlimitedInFlagsAndManifests() {
         var manifest = "tokens: [{name: b, cluster: made, expires: never, sources: [192.0.2.10-20]}]";
 
