@@ -83,6 +83,23 @@ class BusyHttp2DirectorIT {
     }
 
     @Test
+    void theFurtherConnectionsOfABurstAreClosedSoonAfterIt() throws IOException {
+        try (var gateway = options().start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            call(client, 1, 3);
+            try (var first = RawHttp2Connection.accept(port, ONE_STREAM);
+                    var further = RawHttp2Connection.accept(port, ONE_STREAM)) {
+                serve(further);
+                serve(first);
+
+                assertThat(further.endsWithError(0)).isTrue();
+                call(client, 5);
+                assertThat(serve(first)).isEqualTo("/5");
+            }
+        }
+    }
+
+    @Test
     void aCallThatGetsNeitherStreamNorConnectionEndsWithTheConnectTimeout() throws IOException {
         try (var gateway = options().start();
                 var client = RawHttp2Connection.connect(gateway.port())) {

@@ -27,6 +27,9 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
+    /// A Director that takes few connections needs them for other event loops and for health checks.
+    private static final Duration SURPLUS_IDLE = Duration.ofMillis(500);
+
     private final Http2EventLoopState http2;
 
     /// Connections that take new exchanges.
@@ -239,7 +242,9 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
             failOverdue();
         }
         for (var connection : List.copyOf(ready)) {
-            if (connection.streams.isEmpty() && hasExpired(connection.idleSinceNanos)) {
+            boolean surplus = !connection.equals(ready.getFirst())
+                    && loop.ticker.nanos() - connection.idleSinceNanos >= SURPLUS_IDLE.toNanos();
+            if (connection.streams.isEmpty() && (surplus || hasExpired(connection.idleSinceNanos))) {
                 connection.closeWhenIdle();
             }
         }
