@@ -29,6 +29,11 @@ record SharedAllowance(
     }
 
     @Override
+    public boolean isShort() {
+        return takenBytes.get() > bytesMax / 3;
+    }
+
+    @Override
     public MemoryAllowance heap() {
         return separateHeap == null ? this : separateHeap;
     }

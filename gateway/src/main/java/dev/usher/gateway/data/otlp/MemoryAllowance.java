@@ -12,6 +12,11 @@ public interface MemoryAllowance {
         return Long.MAX_VALUE;
     }
 
+    /// Whether so much is taken that a large export might not fit.
+    default boolean isShort() {
+        return false;
+    }
+
     /// The allowance for what a library keeps on the heap.
     default MemoryAllowance heap() {
         return this;

@@ -16,6 +16,7 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.List;
 
 /// Takes the body of a trace export in place of a Director, and hands it to an [ExportDelivery] when it is complete.
@@ -27,6 +28,11 @@ public final class TraceExport implements DirectorStream {
 
     private static final int GROWTH = 16;
 
+    /// An upload stalls if one such interval fills less than one [#INTERVALS_MAX]th of its buffer.
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private static final int INTERVALS_MAX = 30;
+
     private final HttpExchange exchange;
     private final ExportDelivery delivery;
     private final MemoryAllowance memory;
@@ -34,11 +40,14 @@ public final class TraceExport implements DirectorStream {
     private final int bodyBytesMax;
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
     private boolean collecting = true;
+    private long intervalStartNanos;
+    private int bytesAtIntervalStart;
 
     private TraceExport(HttpExchange exchange, ExportDelivery delivery, MemoryAllowance memory) {
         this.exchange = exchange;
         this.delivery = delivery;
         this.memory = memory;
+        this.intervalStartNanos = exchange.lastNanos();
 
         this.bodyBytesMax = settings().exportBytesMax() + (exchange.requestHead().isGrpc ? GRPC_PREFIX_BYTES : 0);
     }
@@ -169,6 +178,19 @@ public final class TraceExport implements DirectorStream {
     @Override
     public void checkDeadlines(long now) {
         delivery.checkDeadlines(now);
+        if (collecting && now - intervalStartNanos >= INTERVAL_NANOS) {
+            giveWayIfStalled();
+            intervalStartNanos = now;
+            bytesAtIntervalStart = body.readableBytes();
+        }
+    }
+
+    /// Until their timeouts, the stalled uploads of one sender could hold the memory of all. Senders repeat after this
+    /// cause.
+    private void giveWayIfStalled() {
+        if (memory.isShort() && body.readableBytes() - bytesAtIntervalStart < body.capacity() / INTERVALS_MAX) {
+            refuse(RejectionCause.OVERLOADED, "the upload stalled while memory was short");
+        }
     }
 
     @Override

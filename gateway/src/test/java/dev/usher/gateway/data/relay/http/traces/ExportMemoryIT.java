@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.otlp.SenderCompression;
 import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +53,21 @@ class ExportMemoryIT {
             for (int i = 0; i < 25; i++) {
                 assertThat(samplers.export(gateway, GRPC, export).status()).isZero();
             }
+        }
+    }
+
+    @Test
+    void anUploadThatStallsGivesWayWhileMemoryIsShort() throws IOException {
+        var large = TraceBatches.realistic(new Random(3), 300 * 1_250_000 / export.getSerializedSize());
+        try (var gateway = samplers.gateway().bufferBytes(8 << 20).start();
+                var stalled = RawClient.connect(gateway.port())) {
+            stalled.send(
+                    "POST /v1/traces HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 1400000\r\n\r\n"
+                            + " ".repeat(1_399_000));
+
+            assertThat(gateway.logEntry(0).detail()).contains("stalled");
+            assertThat(stalled.reply().status()).isEqualTo(503);
+            assertThat(samplers.export(gateway, GRPC, large).status()).isZero();
         }
     }
 
