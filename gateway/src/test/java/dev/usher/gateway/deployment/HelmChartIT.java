@@ -187,14 +187,19 @@ class HelmChartIT {
 
     /// Kubernetes refuses any change of a StatefulSet's volumes. `--reuse-values` gives new keys no defaults.
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "{gateway: {volumeSize: null}, services: {ports: null}}"})
-    void valuesOfTheLastReleaseUpgradeWithTheSameVolumesAndServices(String newKeys) throws IOException {
-        var values = withSecondSpool("1Gi", "{size: 10GiB}").replace("volumeSize: 1Gi", "");
+    @CsvSource({
+        "V0_2_0, 10GiB, {}",
+        "V0_2_0, 10GiB, '{gateway: {volumeSize: null}, services: {ports: null}}'",
+        "V0_3_0, 256MiB, {}"
+    })
+    void valuesOfAReleaseUpgradeWithTheSameVolumesAndServices(Release release, String spool, String newKeys)
+            throws IOException {
+        var values = withSecondSpool("1Gi", "{size: " + spool + "}").replace("volumeSize: 1Gi", "");
         ExternalProgram.run(
                 root,
                 "sh",
                 "-c",
-                "git -C \"$0\" archive " + Release.LAST.commit() + " | tar -x --one-top-level=released",
+                "git -C \"$0\" archive " + release.commit() + " | tar -x --one-top-level=released",
                 CHART.toString());
         render(root.resolve("released"), values);
         var released = volumesAndServices();
