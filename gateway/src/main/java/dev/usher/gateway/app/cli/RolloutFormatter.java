@@ -63,6 +63,12 @@ record RolloutFormatter(ZoneId zone) {
         var lines = new ArrayList<>(List.of(text(status, "cluster") + ": a rollout to " + outcome));
         addParagraph(lines, queued == null ? directorLines(status) : List.of());
         addParagraph(lines, lineIfAny((queued == null ? status : status.getJsonObject("next")).getString("reason")));
+        var next = status.getJsonObject("next");
+        if (queued == null && next != null && next.getValue("starts_at") == null) {
+            addParagraph(
+                    lines,
+                    List.of("The settings would not install " + text(next, "version") + ": " + text(next, "reason")));
+        }
         addParagraph(lines, List.of("Dry run: nothing was changed."));
         return join(lines);
     }

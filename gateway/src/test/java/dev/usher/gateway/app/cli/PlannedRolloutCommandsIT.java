@@ -38,6 +38,14 @@ class PlannedRolloutCommandsIT extends CommandFixture {
     }
 
     @Test
+    void aDryRunSaysThatItWouldHoldBackTheVersionOfTheSettings() {
+        run("apply -f -", manifest("2.5.0")).ok();
+
+        assertThat(run("rollout start made 2.4.1 --dry-run").ok())
+                .contains("The settings would not install 2.5.0: 2.4.1 was started by hand");
+    }
+
+    @Test
     void aDisabledClusterNamesTheRolloutThatEnablingItStarts() {
         var downgrade = "from 2.4.0 to 2.3.0 when it is due after the cluster is enabled. That is a downgrade.";
         run("disable cluster made").ok();

@@ -71,7 +71,11 @@ public record ClusterUpdateRecord(
         }
         var request = new RolloutRequest(update.version(), update.options(), RolloutRequest.AUTOMATIC);
         if (!automatic.isInForce(update)) {
-            return new UpcomingRollout(request, "the update settings of another gateway are newer", Long.MAX_VALUE);
+            return new UpcomingRollout(
+                    request,
+                    "the update settings of another gateway are newer (to go back, start " + update.version()
+                            + " by hand)",
+                    Long.MAX_VALUE);
         }
         var suspension = automatic.whySuspended(cluster);
         if (!suspension.isEmpty()) {

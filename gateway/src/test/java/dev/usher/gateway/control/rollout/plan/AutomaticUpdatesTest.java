@@ -125,7 +125,8 @@ class AutomaticUpdatesTest {
         cluster.run(300);
 
         assertThat(cluster.machines).allMatch(machine -> machine.version.equals("2.5.0"));
-        assertThat(cluster.upcoming().reason()).isEqualTo("the update settings of another gateway are newer");
+        assertThat(cluster.upcoming().reason())
+                .isEqualTo("the update settings of another gateway are newer (to go back, start 2.4.0 by hand)");
     }
 
     @Test
