@@ -213,8 +213,7 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     }
 
     /// Called when a connection can take more exchanges than before, or none any more. The handlers of the current
-    /// event
-    /// do not expect an exchange to begin.
+    /// event do not expect an exchange to begin.
     void onCapacityChange() {
         if (!waiting.isEmpty()) {
             endpoint.eventLoop().execute(this::serveWaiting);

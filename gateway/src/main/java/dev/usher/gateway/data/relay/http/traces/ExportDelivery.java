@@ -152,8 +152,7 @@ final class ExportDelivery {
     }
 
     /// One bad span makes a Collector answer a whole part with an internal error. So the smaller parts go to that
-    /// Director
-    /// again, and only a part that it has refused as it is moves on.
+    /// Director again, and only a part that it has refused as it is moves on.
     private void sendParts(Split split, List<TracePart> parts) {
         if (parts.isEmpty()) {
             sendWhole(split);

@@ -185,8 +185,8 @@ public final class TraceExport implements DirectorStream {
         }
     }
 
-    /// Until their timeouts, the stalled uploads of one sender could hold the memory of all. Senders repeat after this
-    /// cause.
+    /// Until their timeouts, the stalled uploads of one sender could hold the memory of all.
+    /// Senders repeat after this cause.
     private void giveWayIfStalled() {
         if (memory.isShort() && body.readableBytes() - bytesAtIntervalStart < body.capacity() / INTERVALS_MAX) {
             refuse(RejectionCause.OVERLOADED, "the upload stalled while memory was short");
