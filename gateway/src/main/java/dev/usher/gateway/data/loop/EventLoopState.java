@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.UnreadLedger;
@@ -36,6 +37,7 @@ import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /// The connections and exchanges of one event loop, which it tells of snapshots, timeouts, failed Directors and the
 /// shutdown. *Confined to its event loop,* except the constructor.
@@ -69,6 +71,7 @@ public final class EventLoopState {
     private final IdentityHashMap<SharedTally, ListenerTally> tallies = new IdentityHashMap<>();
     private long periodicRuns;
     private long schedules;
+    private boolean closesDownstream;
 
     EventLoopState(
             DataPlaneDependencies shared,
@@ -138,6 +141,7 @@ public final class EventLoopState {
 
     /// Closes the connections of clients as soon as nothing is lost by that.
     public void closeDownstream() {
+        closesDownstream = true;
         http.clients.closeIdle();
         http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
@@ -182,6 +186,18 @@ public final class EventLoopState {
     public void closeIdle(DirectorRuntimeState director) {
         http.clients.closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
         pools.closeIdle(director);
+    }
+
+    /// The cause with which [#closeDownstream] or [#closeIdle] closes the WebSockets of `director`; null for neither.
+    public @Nullable RejectionCause whyWebSocketCloses(DirectorRuntimeState director) {
+        if (closesDownstream) {
+            return RejectionCause.SHUTTING_DOWN;
+        }
+        var cluster = clusters.currentSnapshot().cluster(director.cluster());
+        var current = cluster == null ? null : cluster.director(director.name());
+        return current != null && current.eligibility() == Eligibility.DRAINING
+                ? RejectionCause.DIRECTOR_DRAINED
+                : null;
     }
 
     /// Cuts the exchanges in flight with `director`, and closes the connections to it: on those that broke without a

@@ -69,8 +69,8 @@ public final class HttpPipeline {
             // 6. However it ends, it is counted and written to the access log.
             var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
             // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
-            var stages = new RequestStages(
-                    new ListenerHttpConnection(connection, state.condition), authoriser, dispatcher, recorder);
+            var stages =
+                    new RequestStages(new ListenerHttpConnection(connection, state), authoriser, dispatcher, recorder);
             channel.pipeline().addLast(state.http.newClientHandler(stages, settings, connection.client()));
         }));
     }

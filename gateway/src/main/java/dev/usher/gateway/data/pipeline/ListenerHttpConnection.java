@@ -3,9 +3,10 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.listener.ListenerContext;
-import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,13 @@ final class ListenerHttpConnection implements AcceptedConnection {
 
     private final AdmittedConnection connection;
     private final ListenerContext listener;
-    private final ProcessCondition condition;
+    private final EventLoopState state;
     private byte @Nullable [] certificateLine;
 
-    ListenerHttpConnection(AdmittedConnection connection, ProcessCondition condition) {
+    ListenerHttpConnection(AdmittedConnection connection, EventLoopState state) {
         this.connection = connection;
         this.listener = connection.listener();
-        this.condition = condition;
+        this.state = state;
     }
 
     @Override
@@ -69,12 +70,17 @@ final class ListenerHttpConnection implements AcceptedConnection {
 
     @Override
     public boolean closesAfterResponse() {
-        return condition.closes(this) || isOutdated();
+        return state.condition.closes(this) || isOutdated();
     }
 
     @Override
     public boolean movesToSuccessor() {
-        return condition.spreadsShutdown() && condition.closes(this);
+        return state.condition.spreadsShutdown() && state.condition.closes(this);
+    }
+
+    @Override
+    public @Nullable RejectionCause whyWebSocketCloses(DirectorRuntimeState director) {
+        return listener.isClosed() ? RejectionCause.LISTENER_CHANGED : state.whyWebSocketCloses(director);
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.testkit.SampleExchanges;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,11 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
 
     @Override
     public void onDisconnected() {}
+
+    @Override
+    public @Nullable RejectionCause whyWebSocketCloses(DirectorRuntimeState director) {
+        return null;
+    }
 
     @Override
     public boolean movesToSuccessor() {

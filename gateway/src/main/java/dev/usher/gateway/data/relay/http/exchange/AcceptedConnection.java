@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /// What a listener knows and limits of one client connection.
@@ -25,6 +26,10 @@ public interface AcceptedConnection {
 
     /// Whether it is this connection's turn to move to the process that has taken over.
     boolean movesToSuccessor();
+
+    /// Why a WebSocket between this connection and `director` may not stay open; null if it may.
+    @Nullable
+    RejectionCause whyWebSocketCloses(DirectorRuntimeState director);
 
     /// Counts one more request at the same time on this connection against the limits for connections.
     ///

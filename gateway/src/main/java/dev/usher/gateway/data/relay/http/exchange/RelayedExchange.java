@@ -302,11 +302,16 @@ public abstract class RelayedExchange {
             return;
         }
         long now = context.loop().ticker.nanos();
-        if (cutCause == null || now + nanos - cutNanos < 0) {
-            cutCause = cause;
-            cutNanos = now + nanos;
-        }
+        scheduleCut(now + nanos, cause);
         checkDeadlines(now);
+    }
+
+    /// Leaves the cut to the first [#checkDeadlines] from `atNanos` on.
+    protected void scheduleCut(long atNanos, RejectionCause cause) {
+        if (cutCause == null || atNanos - cutNanos < 0) {
+            cutCause = cause;
+            cutNanos = atNanos;
+        }
     }
 
     /// Cancels a cut for a route that was changed back, or for an endpoint that no longer serves the exchange.

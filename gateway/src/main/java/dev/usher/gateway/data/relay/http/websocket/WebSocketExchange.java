@@ -68,6 +68,11 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     @Override
     public void open(HttpHead response) {
+        // A drain or shutdown that began during the handshake has closed only the WebSockets that were open then.
+        var cause = stages().connection().whyWebSocketCloses(Objects.requireNonNull(director()));
+        if (cause != null) {
+            scheduleCut(lastNanos(), cause);
+        }
         client.openWebSocket(response, requestHead().otherSubprotocolsEnd > 0);
     }
 
