@@ -11,6 +11,7 @@ import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,11 @@ record RolloutDirectorHolds(ClusterStateTracker clusterStates) {
 
     /// @param state null while the store cannot be read
     void apply(ObservedCluster cluster, @Nullable ClusterUpdateRecord state) {
-        for (var director : cluster.directors()) {
+        // Each change is published at once, so one step's hold must end before that of the next begins.
+        var heldFirst = cluster.directors().stream()
+                .sorted(Comparator.comparing(director -> !isHeld(director.name())))
+                .toList();
+        for (var director : heldFirst) {
             var sidecar = director.sidecar();
             if (sidecar != null) {
                 followSidecar(director.name(), sidecar);
@@ -68,15 +73,19 @@ record RolloutDirectorHolds(ClusterStateTracker clusterStates) {
                                         || (other.enabled() && other.health() == ObservedDirector.Health.UNKNOWN)));
     }
 
+    private boolean isHeld(DirectorName director) {
+        return clusterStates.deadline(director, HoldReason.ROLLOUT).isPresent();
+    }
+
     /// The planner has checked the majority.
     private void hold(DirectorName director, Duration drainTimeout) {
-        if (clusterStates.deadline(director, HoldReason.ROLLOUT).isEmpty()) {
+        if (!isHeld(director)) {
             clusterStates.hold(director, HoldReason.ROLLOUT, drainTimeout, true, Set.of());
         }
     }
 
     void release(DirectorName director) {
-        if (clusterStates.deadline(director, HoldReason.ROLLOUT).isPresent()) {
+        if (isHeld(director)) {
             clusterStates.release(director, HoldReason.ROLLOUT);
         }
     }

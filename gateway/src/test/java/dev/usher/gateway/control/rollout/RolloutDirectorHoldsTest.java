@@ -20,6 +20,7 @@ import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,29 @@ class RolloutDirectorHoldsTest {
 
         report(1, step(Phase.DRAINING));
         assertThat(held()).containsExactly(names.get(1));
+    }
+
+    @Test
+    void aGatewayThatMissedTheEndOfAStepReleasesBeforeItHoldsTheNext() {
+        report(2, step(Phase.INSTALLING));
+        var published = new ArrayList<List<DirectorName>>();
+        states.onChanged(() -> published.add(heldNow()));
+
+        receive(2, step(Phase.INSTALLED));
+        report(0, step(Phase.DRAINING));
+
+        assertThat(published).containsExactly(List.of(), List.of(names.get(0)));
+    }
+
+    @Test
+    void aLateReportKeepsItsDirectorHeldBesideTheNext() {
+        report(2, step(Phase.INSTALLING));
+
+        report(0, step(Phase.DRAINING));
+        assertThat(held()).containsExactly(names.get(0), names.get(2));
+
+        report(2, step(Phase.INSTALLED));
+        assertThat(held()).containsExactly(names.get(0));
     }
 
     @Test
@@ -106,14 +130,22 @@ class RolloutDirectorHoldsTest {
     }
 
     private void report(int index, Status.Builder status) {
+        receive(index, status);
+        new RolloutDirectorHolds(states).apply(observe(), null);
+    }
+
+    private void receive(int index, Status.Builder status) {
         states.putSidecarReport(
                 names.get(index),
                 new SidecarStatusReport(DirectorRosterEntry.State.UPDATING, "", 0, 3, 3, status.build(), time.nanos()));
-        new RolloutDirectorHolds(states).apply(observe(), null);
     }
 
     private List<DirectorName> held() {
         new RolloutDirectorHolds(states).apply(observe(), null);
+        return heldNow();
+    }
+
+    private List<DirectorName> heldNow() {
         return names.stream()
                 .filter(name -> states.deadline(name, HoldReason.ROLLOUT).isPresent())
                 .toList();

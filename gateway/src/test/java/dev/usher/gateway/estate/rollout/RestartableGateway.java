@@ -72,6 +72,33 @@ final class RestartableGateway implements AutoCloseable {
         return ObservedRollout.objects(api().get("/api/v1/clusters/" + cluster).json(), "directors");
     }
 
+    /// For the message of a failure: the Directors that are not healthy here, and the exchanges that each still has.
+    String describeDrains(String cluster) {
+        try {
+            var live = ObservedRollout.objects(
+                    api().get("/api/v1/explain?scope=live&limit=100").json(), "items");
+            return name() + ": "
+                    + directors(cluster).stream()
+                            .filter(director -> !"healthy".equals(director.getString("state")))
+                            .map(director -> describeDrain(director, live))
+                            .toList();
+        } catch (IllegalStateException noAnswer) {
+            return name() + ": " + noAnswer;
+        }
+    }
+
+    private static String describeDrain(JsonObject director, List<JsonObject> live) {
+        var exchanges = live.stream()
+                .filter(exchange -> director.getString("name").equals(exchange.getString("director")))
+                .map(exchange -> values(exchange, "protocol", "path", "status", "cause", "time"))
+                .toList();
+        return values(director, "name", "state", "connection", "in_flight") + " waits for " + exchanges;
+    }
+
+    private static List<String> values(JsonObject object, String... keys) {
+        return Stream.of(keys).map(key -> key + "=" + object.getValue(key)).toList();
+    }
+
     /// Changes the configuration file, and sends SIGHUP.
     void reload(UnaryOperator<String> change) {
         var file = folder.resolve("gateway.yaml");

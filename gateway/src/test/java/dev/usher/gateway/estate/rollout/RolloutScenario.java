@@ -127,8 +127,15 @@ final class RolloutScenario implements AutoCloseable {
     }
 
     ObservedRollout await(String description, Predicate<ObservedRollout> condition) {
-        return RolloutEstate.await(
-                description, this::status, status -> status.text("to").equals(to) && condition.test(status));
+        try {
+            return RolloutEstate.await(
+                    description, this::status, status -> status.text("to").equals(to) && condition.test(status));
+        } catch (AssertionError failure) {
+            var drains = estate.gateways().stream()
+                    .map(gateway -> gateway.describeDrains(cluster))
+                    .toList();
+            throw new AssertionError(failure.getMessage() + "; drains: " + drains + "; load: " + load, failure);
+        }
     }
 
     ObservedRollout awaitState(String state) {
@@ -227,6 +234,13 @@ final class RolloutScenario implements AutoCloseable {
                 .filter(gateway -> gateway.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Freezes a gateway during the step of `target`. Each sidecar has its own stream, so the gateway may later learn
+    /// of the next step before the end of this one, and rightly hold both Directors until then.
+    void freezeDuringStep(RestartableGateway gateway, DirectorMachine target) {
+        rotation.ignore(gateway, target.name());
+        gateway.freeze();
     }
 
     void awaitSuccessorOf(RestartableGateway coordinator) {

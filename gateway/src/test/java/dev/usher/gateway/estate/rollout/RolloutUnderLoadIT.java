@@ -108,7 +108,7 @@ class RolloutUnderLoadIT {
             var first = rollout.nextStepTo(Phase.INSTALLING);
             var frozen = rollout.coordinator();
 
-            frozen.freeze();
+            rollout.freezeDuringStep(frozen, first);
             rollout.awaitSuccessorOf(frozen);
             rollout.toSoaking(first);
             var second = rollout.awaitDraining();

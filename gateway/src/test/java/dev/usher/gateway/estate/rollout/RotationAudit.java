@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ final class RotationAudit implements AutoCloseable {
     private static final Set<String> TAKEN_OUT = Set.of("draining", "drained", "updating");
 
     private final Set<String> violations = ConcurrentHashMap.newKeySet();
+    private final Map<RestartableGateway, String> ignored = new ConcurrentHashMap<>();
     private final AtomicInteger samples = new AtomicInteger();
     private volatile boolean closed;
 
@@ -30,10 +32,16 @@ final class RotationAudit implements AutoCloseable {
         }
     }
 
+    /// Leaves out what `gateway` shows of `director` from now on.
+    void ignore(RestartableGateway gateway, String director) {
+        ignored.put(gateway, director);
+    }
+
     private void sample(RestartableGateway gateway, String cluster) {
         try {
             var out = gateway.directors(cluster).stream()
                     .filter(director -> TAKEN_OUT.contains(director.getString("state")))
+                    .filter(director -> !director.getString("name").equals(ignored.get(gateway)))
                     .map(director -> director.getString("name") + " " + director.getString("state"))
                     .toList();
             samples.incrementAndGet();
