@@ -225,6 +225,7 @@ class TailSamplingIT {
 
     /// [PackagedGateway] gives a gateway a heap of 256 MiB, and fails if its log has an error.
     @Test
+    @Tag("soak")
     void aSmallHeapOutlastsManyHugeExportsAtOnce() throws IOException {
         start(RECEIVERS, 1);
         var gzip = new ByteArrayOutputStream();

@@ -7,12 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MicroAllocationIT {
 
     /// The first compiler has no escape analysis, so every `new` is counted.
     @Test
+    @Tag("soak")
+    @Tag("benchmarks")
     void noBenchmarkNeedsEscapeAnalysisToKeepItsLimit() throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

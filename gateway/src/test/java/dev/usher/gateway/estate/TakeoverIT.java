@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `usher gateway --takeover` and `usher reload` do when not everything goes well.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 @Tag("upgrades")
 class TakeoverIT {
@@ -71,7 +71,6 @@ class TakeoverIT {
     }
 
     @Test
-    @Tag("soak")
     void aRevocationAfterTwoTakeoversEndsRequestsOfTheFirstProcess() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             var first = gateway.takeOver();
@@ -100,7 +99,6 @@ class TakeoverIT {
     }
 
     @Test
-    @Tag("soak")
     void theNewProcessCountsTheLossesThatNoScrapeHasShown() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             gateway.edit("drain_timeout: 5m", "drain_timeout: 1s");
@@ -132,7 +130,6 @@ class TakeoverIT {
     }
 
     @Test
-    @Tag("soak")
     void theOldProcessGoesOnWhenANewOneFails() throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -180,7 +177,6 @@ class TakeoverIT {
     }
 
     @Test
-    @Tag("soak")
     void reloadTellsTheResultAndReplacesTheProcessOnlyWhenNecessary() throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             assertFails(gateway.start("reload"), 1, "no gateway listens");

@@ -210,9 +210,11 @@ public final class RawClient implements AutoCloseable {
 
     /// Reads `count` bytes as text.
     public String read(int count) throws IOException {
-        var text = new StringBuilder();
-        readInto(text, count);
-        return text.toString();
+        var bytes = in.readNBytes(count);
+        if (bytes.length < count) {
+            throw new EOFException((count - bytes.length) + " bytes short");
+        }
+        return new String(bytes, ISO_8859_1);
     }
 
     /// Reads until the gateway closes or resets the connection.

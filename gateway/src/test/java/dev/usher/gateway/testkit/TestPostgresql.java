@@ -120,7 +120,8 @@ public final class TestPostgresql implements AutoCloseable {
                             "-c",
                             "max_connections=40",
                             "-c",
-                            "recovery_init_sync_method=syncfs"))
+                            // Tests kill the server but never the machine, so what it has written survives.
+                            "fsync=off"))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.resolve("log").toFile()))

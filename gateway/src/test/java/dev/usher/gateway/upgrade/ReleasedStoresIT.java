@@ -29,6 +29,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -36,11 +37,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Opens the stores, store copies and first users that each release has written, and finds what that release showed.
+@Tag("upgrades")
 class ReleasedStoresIT {
 
     /// Fields that show what a gateway sees or derives at the moment, and not what is stored.
@@ -76,9 +80,19 @@ class ReleasedStoresIT {
     }
 
     @Tag("full")
+    @Test
+    void thePostgresqlDumpOfTheLastReleaseHasEverything() throws Exception {
+        assertDumpHasEverything(Release.LAST);
+    }
+
+    @Tag("soak")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderReleases")
     void aPostgresqlDumpHasEverything(Release release) throws Exception {
+        assertDumpHasEverything(release);
+    }
+
+    private void assertDumpHasEverything(Release release) throws Exception {
         try (var server = TestPostgresql.start();
                 var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
             var database = installation.restoreInto(server);
@@ -92,9 +106,19 @@ class ReleasedStoresIT {
         }
     }
 
+    @Test
+    void theStoreCopyOfTheLastReleaseIsServed() throws Exception {
+        assertCopyIsServed(Release.LAST);
+    }
+
+    @Tag("soak")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderReleases")
     void aStoreCopyIsServedWhileTheDatabaseIsAway(Release release) throws Exception {
+        assertCopyIsServed(release);
+    }
+
+    private void assertCopyIsServed(Release release) throws Exception {
         try (var director = StubDirector.answering("stub");
                 var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
             installation.takeDatabaseAway();
@@ -149,6 +173,10 @@ class ReleasedStoresIT {
                             encryptor.decrypt("cluster/self-managed/private_key", meshKey), StandardCharsets.UTF_8))
                     .contains("BEGIN PRIVATE KEY");
         }
+    }
+
+    static Set<Release> olderReleases() {
+        return EnumSet.complementOf(EnumSet.of(Release.LAST));
     }
 
     private static void assertEverythingIsThere(RecordedInstallation installation) throws Exception {

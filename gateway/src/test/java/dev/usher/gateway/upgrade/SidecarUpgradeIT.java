@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.upgrade.MixedSidecarEstate.ClusterKind;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -28,8 +29,14 @@ class SidecarUpgradeIT {
     private Path folder = Path.of("");
 
     @Test
+    void aSidecarOfTheLastReleaseIsReplacedUnderLoad() throws Exception {
+        replaceOneAtATime(Release.LAST, ClusterKind.MANAGED_TLS, DIRECTORS.subList(0, 1));
+    }
+
+    @Tag("soak")
+    @Test
     void sidecarsOfTheLastReleaseAreReplacedOneAtATimeUnderLoad() throws Exception {
-        replaceOneAtATime(Release.LAST, ClusterKind.MANAGED_TLS);
+        replaceOneAtATime(Release.LAST, ClusterKind.MANAGED_TLS, DIRECTORS);
     }
 
     @Tag("soak")
@@ -42,17 +49,17 @@ class SidecarUpgradeIT {
         "V0_3_0, SELF_MANAGED_PLAINTEXT"
     })
     void sidecarsOfOtherReleasesAndKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {
-        replaceOneAtATime(release, kind);
+        replaceOneAtATime(release, kind, DIRECTORS);
     }
 
-    private void replaceOneAtATime(Release release, ClusterKind kind) throws Exception {
+    private void replaceOneAtATime(Release release, ClusterKind kind, List<String> directors) throws Exception {
         try (var estate = new MixedSidecarEstate(folder, kind)) {
             start(estate, CURRENT, release);
             assertThat(estate.startRollout("1.1.0").body())
                     .contains(release == Release.D903F89 ? "is of release d903f89" : "has no update driver");
 
             try (var load = new SidecarUpgradeLoad(estate)) {
-                for (var director : DIRECTORS) {
+                for (var director : directors) {
                     estate.replaceSidecar(director, CURRENT);
                     estate.awaitComplete();
                     if (kind.managed && director.equals(DIRECTORS.getFirst())) {

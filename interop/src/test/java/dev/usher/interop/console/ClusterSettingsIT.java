@@ -80,6 +80,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void weightsAndHashingAreSavedAndTheClustersPageShowsTheWeightInForce() {
         var path = createCluster("weights");
         var form = new FormPage(open(path + "/configuration"));
@@ -126,6 +127,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void anImportedTokenIsCountedEditedAndRotated() {
         var guid = "B5A79AAD-D822-46CC-80D1-819F80D7BFB0";
         var path = createCluster("hec");
@@ -325,6 +327,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void deletionListsTheDevicesInTheWayAndMovesThem() {
         var path = createCluster("gone");
         gateway().declare(DECLARED);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Sends a changed configuration to all sidecars of a running cluster at once, and checks that a majority
 /// stays present. Each sidecar is a process with its own Hazelcast.
-@Tag("full")
+@Tag("soak")
 @Order(1)
 class ChangedClusterIT {
 
@@ -71,7 +71,6 @@ class ChangedClusterIT {
     }
 
     @Test
-    @Tag("soak")
     void withTlsNobodyLeavesWhenAPortChanges() throws Exception {
         startAll(true, 1, 2, 3);
         resetCount();
@@ -111,7 +110,6 @@ class ChangedClusterIT {
     }
 
     @Test
-    @Tag("soak")
     void withTlsNobodyLeavesWhenTheCertificateAuthorityChanges() throws Exception {
         startAll(true, 1, 2, 3);
         resetCount();
@@ -133,7 +131,6 @@ class ChangedClusterIT {
     /// Without TLS, Hazelcast itself listens on the port, so the sidecars have to rejoin one after the
     /// other.
     @Test
-    @Tag("soak")
     void withoutTlsAMajorityStaysWhenAllPortsChange() throws Exception {
         startAll(false, 1, 2, 3);
         resetCount();

@@ -65,6 +65,7 @@ class UnreadLogIT {
     }
 
     @Test
+    @Tag("soak")
     void trafficHealthChecksReloadsTakeoversAndTheStopGoOn() throws Exception {
         var first = start("gateway", gatewayFile("stdout", directorPort));
         awaitStatus("a Director that is down", 503);

@@ -94,7 +94,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void theWarmUpOfATakeoverEndsWithThePredecessor() throws IOException {
         peer.close();
         var temporary = Files.createDirectory(folder.resolve("tmp"));
@@ -119,7 +119,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void aSuccessorStartsWhenAStoppingPredecessorHasFreedItsPorts() throws IOException {
         peer.close();
 
@@ -139,7 +139,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void aGatewayStartsWithTheFileAsItIsAfterTheWarmUp() throws IOException {
         try (var gateway = start(folder, ", warm_up_limit: 2m")) {
             Eventually.holds("the warm-up runs", LIMIT, () -> hasWarmUpFolder(folder));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Two gateways on one PostgreSQL, and sidecars connected with both, while clusters are deleted and created
 /// again under the same names.
 @Isolated("asserts time limits")
-@Tag("full")
+@Tag("soak")
 @Tag("control")
 class SidecarAssignmentIT {
 
@@ -56,7 +56,6 @@ class SidecarAssignmentIT {
         recreate(3);
     }
 
-    @Tag("soak")
     @Test
     void soDoThoseOfThirtyClusters() throws Exception {
         recreate(30);

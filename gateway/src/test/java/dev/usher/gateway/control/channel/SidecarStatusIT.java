@@ -95,6 +95,8 @@ class SidecarStatusIT {
 
     /// The threads of a sidecar may end before its connection is closed; only some runs would show that.
     @Test
+    @Tag("soak")
+    @Tag("control")
     void aSidecarThatStopsLogsNoError() {
         var key = control.newEnrolmentKey("director-1");
         try (var errors = CapturedWarnings.of("io.netty")) {
@@ -183,6 +185,8 @@ class SidecarStatusIT {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("control")
     void aStreamWithoutHelloTimesOut() {
         try (var client = new MisbehavingSidecar(control, enrol("director-1"))) {
             client.send(FromSidecar.getDefaultInstance());
@@ -257,6 +261,8 @@ class SidecarStatusIT {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("control")
     void aStreamAboveTheLimitIsRejectedUntilAnotherEnds() {
         control.close();
         control = TestControlChannel.openWithStreamLimit(folder, "narrow", 2);

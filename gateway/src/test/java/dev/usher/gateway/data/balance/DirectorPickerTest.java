@@ -177,8 +177,9 @@ class DirectorPickerTest {
     }
 
     private static void occupy(ClusterBalancingState cluster, int index, int exchanges) {
+        var endpoint = new EndpointOutlierDetector(cluster, SampleClusters.HTTP).endpoint(index);
         for (int i = 0; i < exchanges; i++) {
-            InFlightSlot.acquire(new EndpointOutlierDetector(cluster, SampleClusters.HTTP).endpoint(index));
+            InFlightSlot.acquire(endpoint);
         }
     }
 

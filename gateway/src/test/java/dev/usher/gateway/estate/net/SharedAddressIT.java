@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Tests `docker/keepalived`: the gateway that has the shared address fails under load, and the other one takes over.
 /// Prints how long each protocol was not served, and what it lost.
 @Isolated("asserts times")
-@Tag("full")
+@Tag("soak")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("failures")
 class SharedAddressIT {
@@ -109,7 +109,6 @@ class SharedAddressIT {
 
     @Test
     @Order(2)
-    @Tag("soak")
     void aKilledGatewayLosesTheAddress() {
         kill();
     }
@@ -123,7 +122,6 @@ class SharedAddressIT {
 
     @Test
     @Order(3)
-    @Tag("soak")
     void aGatewayThatStopsGivesUpTheAddressFirstAndAnswersTheRequestsThatItHas() throws Exception {
         var gateway = estate.gateway(master);
         try (var waiting = estate.connectHttp();
@@ -147,20 +145,17 @@ class SharedAddressIT {
         }
     }
 
-    @Tag("soak")
     @RepeatedTest(2)
     void freezesAgainAndAgain() {
         freezeAndWake();
     }
 
-    @Tag("soak")
     @RepeatedTest(2)
     void isKilledAgainAndAgain() {
         kill();
     }
 
     /// Nobody can reset the connection of a client that waits for an answer, so its own timeout of 10 s counts.
-    @Tag("soak")
     @RepeatedTest(2)
     void aMachineThatIsCutOffLosesTheAddress() {
         Map<Protocol, Long> outages;
@@ -176,7 +171,6 @@ class SharedAddressIT {
     }
 
     @Test
-    @Tag("soak")
     void theAddressStaysOnABusyMachine(@TempDir Path folder) {
         var before = List.of(estate.states(master), estate.states(other(master)));
         long overflows = directorOverflows();

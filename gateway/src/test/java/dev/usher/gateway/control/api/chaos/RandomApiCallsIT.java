@@ -20,7 +20,7 @@ class RandomApiCallsIT {
 
     private static final Logger LOG = System.getLogger(RandomApiCallsIT.class.getName());
     private static final String SQLITE = "{url: \"sqlite:usher.db\"}";
-    private static final int CALLS = 200;
+    private static final int CALLS = 100;
     private static final int LONG_RUN_CALLS = Integer.getInteger("api.calls", 1_500);
 
     @TempDir

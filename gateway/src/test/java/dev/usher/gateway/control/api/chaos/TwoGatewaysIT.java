@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends conflicting changes at the same moment to two gateways that share a PostgreSQL database.
-@Tag("full")
+@Tag("soak")
 class TwoGatewaysIT {
 
     private static final int ROUNDS = 20;
@@ -90,7 +90,6 @@ class TwoGatewaysIT {
     }
 
     @Test
-    @Tag("soak")
     void oneOfTwoConcurrentCreationsOfANameSucceeds() {
         var log = new ArrayList<String>();
         for (int round = 0; round < ROUNDS; round++) {

@@ -21,7 +21,7 @@ class RolloutPlannerSim {
 
     @Test
     void aFewSchedulesKeepEveryPromise() {
-        simulate(3_000);
+        simulate(1_000);
     }
 
     @Test

@@ -35,6 +35,10 @@ abstract class AnyStoreActivityLogIT extends StoreTestCase {
 
     @Test
     void aPageExaminesALimitedNumberOfEntries() throws Exception {
+        assertPagesAreLimited();
+    }
+
+    final void assertPagesAreLimited() throws Exception {
         change(entry("Director", "d0", "CreatedDirector", "needle"), changes -> changes.put(director("d0")));
         // PostgreSQL gets slower with each update of the counter within one transaction.
         int batch = 100;

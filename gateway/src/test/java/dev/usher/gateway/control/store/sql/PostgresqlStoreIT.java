@@ -71,6 +71,14 @@ class PostgresqlStoreIT extends AnyStoreIT {
         return SqlStore.open(location(), Ticker.system());
     }
 
+    /// Its many entries take long here; `SqliteStoreIT` runs it in every build.
+    @Test
+    @Tag("soak")
+    @Override
+    void aPageExaminesALimitedNumberOfEntries() throws Exception {
+        assertPagesAreLimited();
+    }
+
     @Test
     void anUpgradeGivesAssignmentsHigherRevisionsThanSidecarsRun() throws Exception {
         var older = server().createDatabase();
@@ -350,6 +358,7 @@ class PostgresqlStoreIT extends AnyStoreIT {
     }
 
     @Test
+    @Tag("soak")
     void theStoreConnectsWhenTheServerStartsLater() throws Exception {
         store().close();
         server().kill();
