@@ -101,7 +101,7 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
         if (cause != null) {
             return new Refusal(cause, null);
         }
-        if (inReserve || !budget.hasRoom(budget.filesOf(listener))) {
+        if (inReserve || !budget.hasRoomFor(listener)) {
             if (counts) {
                 budget.warnOfShortage(listener);
             }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.admit;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
@@ -54,6 +55,7 @@ public final class OpenFileBudget {
         var settings = listener.settings();
         return switch (settings.protocol()) {
             case HttpListenerSettings _ -> 2;
+            case TcpListenerSettings tcp when sharesConnections(tcp) -> 1;
             case TcpListenerSettings tcp ->
                 tcp.syslog() != null && tcp.syslog().spread() ? 1 + directorsMax(settings) : 2;
             case UdpListenerSettings udp -> udp.sendsDatagrams() && udp.session() != SessionMode.NONE ? 1 : 0;
@@ -68,6 +70,31 @@ public final class OpenFileBudget {
             max = Math.max(max, cluster == null ? 0 : cluster.directors().size());
         }
         return max;
+    }
+
+    /// Whether Devices need a file for their Director only by exception, and then call [#tryTakeOne].
+    public static boolean sharesConnections(ListenerProtocol protocol) {
+        var syslog = protocol instanceof TcpListenerSettings tcp ? tcp.syslog() : null;
+        return syslog != null
+                && syslog.letsDevicesShare()
+                && !syslog.spread()
+                && !protocol.sourceAddress().needsOwnConnection();
+    }
+
+    /// Whether one more connection of `listener` may be admitted.
+    boolean hasRoomFor(ListenerContext listener) {
+        return taken.get() + filesOf(listener) <= capacityFor(listener);
+    }
+
+    /// Devices that share connections leave a quarter of the files for those connections, and for the exceptions.
+    private long capacityFor(ListenerContext listener) {
+        return sharesConnections(listener.settings().protocol()) ? capacity() / 4 * 3 : capacity();
+    }
+
+    public boolean tryTakeOne() {
+        boolean free = hasRoom(1);
+        take(free ? 1 : 0);
+        return free;
     }
 
     public boolean hasRoom(int files) {
@@ -115,8 +142,10 @@ public final class OpenFileBudget {
     /// remark, as they exceed the usual `ulimit -n`.
     public void warnIfExceededBy(Collection<ListenerContext> listeners) {
         long needed = listeners.stream()
-                .mapToLong(
-                        each -> (long) filesOf(each) * each.settings().limits().connections())
+                .mapToLong(each -> (long) filesOf(each)
+                        * each.settings().limits().connections()
+                        * capacity()
+                        / Math.max(1, capacityFor(each)))
                 .sum();
         if (needed <= capacity()) {
             return;
@@ -127,8 +156,11 @@ public final class OpenFileBudget {
                     Level.INFO,
                     "ulimit -n ({0}) leaves room for {1} connections at a time",
                     Long.toString(ProcessFiles.limit()),
-                    Long.toString(capacity()
-                            / listeners.stream().mapToInt(this::filesOf).max().orElseThrow()));
+                    Long.toString(listeners.stream()
+                            .filter(each -> filesOf(each) > 0)
+                            .mapToLong(each -> capacityFor(each) / filesOf(each))
+                            .min()
+                            .orElseThrow()));
         } else {
             LOG.log(
                     Level.WARNING,

@@ -1,41 +1,65 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 
 /// Fills a [SyslogBacklog], and is told what that does. *Confined to one event loop.*
 public interface BacklogOwner {
-    /// How urgently waiting messages have to leave memory.
-    enum Pressure {
-        NONE,
-        /// The sender is paused, or much of the room is taken.
-        FULL,
-        /// See [Backlog#isCritical].
-        CRITICAL
+
+    /// Where the messages come from.
+    enum Feed {
+        CONNECTION,
+        DATAGRAMS,
+        REPLAYED,
+        /// Replayed lines that a Director could misread, together with whatever follows them.
+        REPLAYED_ALONE;
+
+        boolean isReplay() {
+            return this == REPLAYED || this == REPLAYED_ALONE;
+        }
     }
 
-    TimeoutClock clock();
+    default Feed feed() {
+        return Feed.CONNECTION;
+    }
 
     default BatchOrigins origins() {
         return BatchOrigins.UNKNOWN;
     }
 
-    default Pressure pressure() {
-        return Pressure.NONE;
+    /// See [Backlog#isCritical].
+    default boolean isCritical() {
+        return false;
     }
 
-    /// Whether another backlog has earlier messages of the same sources, which must be sent or spooled first.
+    /// Whether another backlog has earlier messages of the same sources, which a Director must read first.
     default boolean followsAnother() {
         return false;
     }
 
-    /// Whether other sources wait as well when the backlog waits.
-    default boolean isShared() {
+    /// Has such messages spooled if they still wait, and returns whether none waits any longer.
+    default boolean spoolEarlier() {
+        return true;
+    }
+
+    /// Whether another backlog waits until a Director has read the messages of this one.
+    default boolean isAwaited() {
         return false;
     }
 
-    /// About the most that it adds before it has the backlog's connection closed.
-    default long connectionBytesMax() {
+    /// Whether no more messages are coming for now.
+    default boolean rests() {
+        return false;
+    }
+
+    /// How much the backlog may keep of what a Director seems to have read.
+    default long pendingBytesMax() {
         return Long.MAX_VALUE;
+    }
+
+    /// Gives the later messages of a harmful source another backlog, and returns false if this one is its own.
+    default boolean setApart(IpAddress source) {
+        return false;
     }
 
     /// Whether the gateway or the listener ends.

@@ -1,11 +1,12 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.spool.SpoolQueue;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Says who has sent the messages in the batches of a [MessageQueue], and so what the spool stores of them. *Confined
 /// to one event loop.*
@@ -21,7 +22,7 @@ public interface BatchOrigins {
     record Spilled(ByteBuf bytes, int notesStart, int messages, Kind kind, boolean sentBefore, long arrivalMillis) {}
 
     static BatchOrigins ofConnection(SpoolOrigin origin) {
-        return (batch, queue) -> queue.append(
+        return (batch, queue) -> queue.accept(
                 new SpoolBatch(
                         origin,
                         batch.kind,
@@ -29,12 +30,11 @@ public interface BatchOrigins {
                         batch.sentBefore,
                         batch.messages,
                         batch.bytes.nioBuffer().slice()),
-                List.of(),
                 batch.bytes::release);
     }
 
-    /// Appends `batch` to `queue`, and has its bytes released.
-    void spool(Spilled batch, SpoolQueue queue);
+    /// Gives `queue` the spool's form of `batch`, with what releases its bytes.
+    void spool(Spilled batch, BiConsumer<SpoolBatch, Runnable> queue);
 
     /// How many bytes [#note] needs.
     default int noteBytes() {
@@ -43,4 +43,9 @@ public interface BatchOrigins {
 
     /// Writes the origin of the next message to `bytes`. The notes fill a batch from its end.
     default void note(ByteBuf bytes, int index) {}
+
+    /// The source that [#note] has written; null if all messages have the same source.
+    default @Nullable IpAddress sourceAt(ByteBuf bytes, int index) {
+        return null;
+    }
 }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.HoldStatus;
 import java.time.Duration;
 
 /// The times at which one [SyslogBacklog] asks for confirmations.
@@ -29,7 +28,7 @@ final class ConfirmationSchedule {
     /// would be sent again. So the times that meet a young connection are spread over the rest of its interval.
     boolean isDue(long ageNanos, long nowNanos) {
         long dueAge = intervalNanos - Math.floorMod(nowNanos - ageNanos - originNanos, intervalNanos);
-        long youth = Math.min(HoldStatus.RETRIES_NANOS, intervalNanos / 2);
+        long youth = Math.min(CloseTimes.PROOF, intervalNanos / 2);
         if (dueAge < youth) {
             dueAge = youth + (long) ((double) dueAge / youth * (intervalNanos - youth));
         }

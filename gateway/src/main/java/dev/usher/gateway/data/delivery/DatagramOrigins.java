@@ -4,7 +4,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.spool.SpoolQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
@@ -12,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The origins of datagrams that share batches on their way to a TCP connection. The spool gets them as the datagrams
@@ -51,6 +50,11 @@ final class DatagramOrigins implements BatchOrigins {
         write(bytes, index + ADDRESS_BYTES, origin.destination(), origin.destinationPort());
     }
 
+    @Override
+    public IpAddress sourceAt(ByteBuf bytes, int index) {
+        return new IpAddress(bytes.getLong(index), bytes.getLong(index + Long.BYTES));
+    }
+
     private static void write(ByteBuf bytes, int index, IpAddress address, int port) {
         bytes.setLong(index, address.high())
                 .setLong(index + Long.BYTES, address.low())
@@ -58,7 +62,7 @@ final class DatagramOrigins implements BatchOrigins {
     }
 
     @Override
-    public void spool(BatchOrigins.Spilled batch, SpoolQueue queue) {
+    public void spool(BatchOrigins.Spilled batch, BiConsumer<SpoolBatch, Runnable> queue) {
         var bytes = ByteBufUtil.getBytes(batch.bytes(), 0, batch.bytes().capacity());
         var messages = ByteBuffer.wrap(bytes, 0, batch.bytes().writerIndex());
         batch.bytes().release();
@@ -84,7 +88,7 @@ final class DatagramOrigins implements BatchOrigins {
                 });
         for (var run : runs) {
             var payload = ByteBuffer.wrap(run.payload.toByteArray());
-            queue.append(
+            queue.accept(
                     new SpoolBatch(
                             run.origin,
                             Kind.DATAGRAMS,
@@ -92,7 +96,6 @@ final class DatagramOrigins implements BatchOrigins {
                             batch.sentBefore(),
                             run.datagrams,
                             payload),
-                    List.of(),
                     () -> {});
         }
     }

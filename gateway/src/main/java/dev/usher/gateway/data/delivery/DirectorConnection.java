@@ -1,427 +1,474 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.delivery.Transfer.Blame;
+import dev.usher.gateway.data.delivery.Transfer.Failure;
+import dev.usher.gateway.data.delivery.Transfer.State;
+import dev.usher.gateway.data.delivery.Transfer.Wish;
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.HoldStatus;
-import dev.usher.gateway.data.state.InFlightSlot;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// One connection of a [SyslogBacklog] to a Director, and the confirmation that ends it.
+/// One connection to a Director, for the messages of one or many backlogs. It ends its output when a confirmation is
+/// due, and leaves the meaning of the Director's close to the [CloseJudge].
 ///
-/// Syslog has no acknowledgements, and that of TCP comes from the Director's kernel. But a server closes a connection
-/// when it has read its end. So if the Director closes in order after the gateway has half-closed, it has read
-/// everything, unless it had another reason just then ([HoldStatus]).
-///
-/// A connection that a proxy gives up, or that its collector rejects, is closed as well. So the gateway
-/// half-closes only a connection that has outlived a younger, empty one, the *question*.
-///
-/// A Director that ends its output first has either closed its socket, or asks its senders to leave and reads on, as
-/// Vector does. Only the first answers further data with a reset, so a probe tells them apart. If it dies with unread
-/// messages, its kernel sends a reset only while the gateway has not ended its own output, so that waits for the
-/// verdict of the [HoldStatus]. *Confined to one event loop.*
+/// *Thread-safe:* one monitor, which is taken before that of the judge. Only its own event loop uses the socket, and
+/// backlogs are only ever woken by a task.
 final class DirectorConnection implements StreamSocket.Listener {
-    /// Syslog has no responses, but a greeting and an echo are tolerated.
-    static final long GREETING_BYTES_MAX = 64 << 10;
 
-    /// The pauses between two looks at the socket double up to this. A Director that ends its output only in order to
-    /// close has done so by then, so that is when the probe is sent.
-    private static final long DELIVERY_CHECK_MILLIS_MAX = 128;
+    /// Batches gather up to this size, so that many Devices need one system call.
+    private static final int GATHERED_BYTES_MAX = 32 << 10;
 
-    /// Between the last message and the request for a confirmation. A Director that closes the connection because of a
-    /// message, or at its connection limit, has mostly done so by then, and does not seem to confirm.
-    private static final Duration QUIET_TIME = Duration.ofMillis(10);
+    final EndpointHealth endpoint;
+    final Executor eventLoop;
 
-    /// The same at a Director that is crowded, and how long a connection must have been with a collector to be asked to
-    /// leave.
-    private static final Duration SETTLING_TIME = Duration.ofMillis(250);
+    /// Both as of the last periodic run.
+    volatile long stalledNanos;
 
-    /// A server that closes with unread data sends a reset, which has come by then.
-    private static final Duration RESET_TIME = Duration.ofMillis(50);
-
-    /// A proxy without its collector leaves more than this unread, and so resets the connection.
-    private static final long SMALL_BYTES = 256 << 10;
-
-    private static final long STAYS_OPEN_NANOS = Duration.ofSeconds(2).toNanos();
-
-    private final InFlightSlot slot;
+    volatile long unsentNanos;
+    private final SyslogSettings settings;
+    private final boolean shared;
     private final UpstreamCallbacks callbacks;
-    private final Owner owner;
+    private final Runnable onEnded;
+    private final Runnable wake;
+    private final StreamSocket socket;
     private final TimeoutClock clock;
-    private final StreamSocket peer;
-    private State state = State.CONNECTING;
-    private boolean hasWritten;
-    private boolean questioned;
+    private final long openedNanos;
+    private final Set<ConnectionShare> shares = new LinkedHashSet<>(2);
 
-    /// Since when it is known to have outlived a question; null if it is not.
-    private @Nullable Long reachedNanos;
+    /// Those whose batch has found no room, in the order of their turns.
+    private final SequencedSet<ConnectionShare> blocked = new LinkedHashSet<>(2);
 
-    private boolean endedFirst;
-    private boolean leftOpen;
-    private boolean outputEnded;
-    private @Nullable EmptyConnection question;
-    private boolean hasFullWindow;
-    private boolean hasty;
-    private long openedNanos;
-    private long connectedNanos;
-    private long askedNanos;
-    private long closedNanos;
-    private long toleratedBytes = GREETING_BYTES_MAX;
+    private final ArrayDeque<ByteBuf> gathered = new ArrayDeque<>(2);
+    private volatile State state = State.UNDER_WAY;
+    private volatile long checkedNanos;
+    private Output output = Output.CONNECTING;
+    private Wish wish = Wish.IN_TIME;
+    private @Nullable Failure failure;
+    private CloseJudge.@Nullable Close close;
+    private @Nullable ConnectionShare inTurn;
+    private boolean writable;
+    private boolean stepDue;
+    private boolean urged;
+    private boolean hasLagged;
+    private int shapes;
+    private int writers;
+    private int done;
+    private int gatheredBytes;
     private long writtenBytes;
-    private long firstWriteNanos;
-    private long lastProgressNanos;
+    private long windowBytes;
+    private long connectedNanos;
+    private long lastWriteNanos;
+    private @Nullable Long riskNanos;
+    private @Nullable Long askedNanos;
 
-    private enum State {
+    /// By the clock.
+    private long progressNanos;
+
+    private enum Output {
         CONNECTING,
         OPEN,
-        /// Nothing more is written, and it is not yet known to have reached a collector.
-        QUESTIONED,
-        /// Nothing more is written; it is about to be half-closed.
-        QUIET,
-        /// The Director has ended its output first, and may still reset the connection.
-        PROBING,
-        /// The probe is sent, and the gateway's output stays open until the verdict.
-        CHECKING,
-        CONFIRMING,
-        CLOSED
+        /// Nothing more is written, and the output ends as soon as the judge agrees.
+        FULL,
+        ENDING
     }
 
-    /// Receives the events of a connection. After [#onClosed] or [#onFailed] it is closed.
-    interface Owner {
-        /// It was opened, or can take more.
-        void onReady();
-
-        /// The Director has closed it in order. The owner has to release `slot`.
-        void onClosed(InFlightSlot slot, HoldStatus.Close close);
-
-        /// It could not be opened, or the Director closed or reset it.
-        void onFailed(RejectionCause cause, String reason);
-    }
-
-    DirectorConnection(EndpointHealth endpoint, UpstreamCallbacks callbacks, TimeoutClock clock, Owner owner) {
-        this.clock = clock;
-        this.slot = InFlightSlot.acquireIdle(endpoint);
+    /// @param onEnded runs on the event loop of `callbacks`
+    DirectorConnection(
+            EndpointHealth endpoint,
+            SyslogSettings settings,
+            boolean shared,
+            UpstreamCallbacks callbacks,
+            Runnable onEnded) {
+        this.endpoint = endpoint;
+        this.settings = settings;
+        this.shared = shared;
         this.callbacks = callbacks;
-        this.owner = owner;
-        this.peer = callbacks.newSocket(endpoint, this);
+        this.onEnded = onEnded;
+        this.eventLoop = callbacks.eventLoop();
+        this.wake = () -> eventLoop.execute(this::step);
+        this.openedNanos = callbacks.nowNanos();
+        this.checkedNanos = openedNanos;
+        this.clock = new TimeoutClock(openedNanos);
+        this.socket = callbacks.newSocket(endpoint, this);
     }
 
-    void open() {
-        callbacks.checkHold(endpoint());
-        openedNanos = callbacks.nowNanos();
-        peer.open();
+    Transfer open(UpstreamCallbacks user, Runnable onChange) {
+        eventLoop.execute(socket::open);
+        return Objects.requireNonNull(join(user, onChange));
     }
 
-    @Override
-    public void onConnected() {
-        state = State.OPEN;
-        connectedNanos = callbacks.nowNanos();
-        lastProgressNanos = clock.at(connectedNanos);
-        owner.onReady();
+    /// Null if it has ended.
+    synchronized @Nullable Transfer join(UpstreamCallbacks user, Runnable onChange) {
+        var share = new ConnectionShare(this, user, onChange);
+        return isCurrent() && shares.add(share) ? share : null;
     }
 
-    @Override
-    public void onConnectFailed(RejectionCause cause, String reason) {
-        fail(cause, reason);
-    }
-
-    EndpointHealth endpoint() {
-        return slot.endpoint();
-    }
-
-    /// Whether it is connected and not yet half-closed.
-    boolean isOpen() {
-        return state == State.OPEN;
-    }
-
-    /// Whether the Director's host name leads to another address now. Only for an open connection.
-    boolean hasOutdatedAddress() {
-        return peer.hasOutdatedAddress();
-    }
-
-    boolean isWritable() {
-        return isOpen() && peer.isWritable();
-    }
-
-    boolean hasWritten() {
-        return hasWritten;
-    }
-
-    /// Whether the Director has ended its output before the gateway did.
-    boolean endedFirst() {
-        return endedFirst;
-    }
-
-    /// Whether the gateway has closed it in place of the Director.
-    boolean wasLeftOpen() {
-        return leftOpen;
-    }
-
-    /// To be called with each periodic run.
-    void checkHold(long nowNanos) {
-        callbacks.checkHold(endpoint());
-        if (isOpen() && hasWritten) {
-            endpoint().hold().onBusy(openedNanos, nowNanos);
-            if (reachedNanos == null && !mayRetry() && endpoint().hold().hasAnsweredSince(connectedNanos)) {
-                reachedNanos = nowNanos;
+    synchronized void leave(ConnectionShare share) {
+        if (shares.remove(share) && !hasEnded()) {
+            blocked.remove(share);
+            done -= share.wish == Wish.DONE ? 1 : 0;
+            if (shares.isEmpty() || share.hasWritten && shares.stream().noneMatch(each -> each.hasWritten)) {
+                fail(RejectionCause.ROUTE_CHANGED, "its connection was given up", Blame.NONE);
             }
         }
-        endOutputIfReached();
     }
 
-    /// Whether all was handed to the kernel a while ago, and the Director has not closed the connection.
-    boolean staysOpen(long nowNanos) {
-        return outputEnded && !endedFirst && idleNanos(nowNanos) >= STAYS_OPEN_NANOS;
+    synchronized int users() {
+        return shares.size();
     }
 
-    /// The time since the first write; 0 before it.
-    long ageNanos(long nowNanos) {
-        return hasWritten ? nowNanos - firstWriteNanos : 0;
+    /// Whether backlogs may join it.
+    boolean isCurrent() {
+        return state == State.UNDER_WAY;
     }
 
-    /// The time since it was opened, took data or was half-closed, by the [TimeoutClock].
-    long idleNanos(long nowNanos) {
-        return clock.at(nowNanos) - lastProgressNanos;
+    private boolean hasEnded() {
+        return state != State.UNDER_WAY && state != State.PASSED;
     }
 
-    /// Whether the Director has to read or confirm before anything else can happen.
-    boolean waitsForDirector() {
-        return state == State.QUESTIONED
-                || state == State.CONFIRMING
-                || state == State.PROBING
-                || isOpen() && !peer.isWritable();
+    State state() {
+        return state;
     }
 
-    void write(ByteBuf messages, long nowNanos) {
-        firstWriteNanos = hasWritten ? firstWriteNanos : nowNanos;
-        hasWritten = true;
-        lastProgressNanos = clock.at(nowNanos);
-        toleratedBytes += 2L * messages.readableBytes();
-        writtenBytes += messages.readableBytes();
-        peer.write(messages);
+    synchronized Failure failure() {
+        return Objects.requireNonNull(failure);
     }
 
-    /// Sends the question, unless this connection has outlived one already.
-    void question(long nowNanos) {
-        if (!questioned && !endpoint().hold().hasAnsweredSince(connectedNanos)) {
-            question = new EmptyConnection(
-                    nowNanos, true, this::onAnswered, listener -> callbacks.newSocket(endpoint(), listener));
-            question.open();
-        }
-        questioned = true;
+    synchronized long openNanos() {
+        return output == Output.CONNECTING ? 0 : callbacks.nowNanos() - connectedNanos;
     }
 
-    /// If the question cannot be opened, no proxy is there that accepts for a collector.
-    private void onAnswered(EmptyConnection answered) {
-        closeQuestion();
-        if (answered.wasAccepted()) {
-            endpoint().hold().onAnswered(answered.openedNanos);
-        }
-        endOutputIfReached();
-    }
-
-    private void closeQuestion() {
-        if (question != null) {
-            question.close();
-            question = null;
-        }
-    }
-
-    /// Half-closes it after the answer to any question, so that the Director confirms what was written.
-    ///
-    /// @param fullWindow whether it has had more than a proxy takes without its collector
-    void requestConfirmation(boolean fullWindow, long nowNanos) {
-        state = State.QUESTIONED;
-        hasFullWindow = fullWindow;
-        lastProgressNanos = clock.at(nowNanos);
-        endOutputIfReached();
-    }
-
-    private boolean mayRetry() {
-        return endpoint().hold().mayRetry(openedNanos, callbacks.nowNanos());
-    }
-
-    /// Whether the close would come when the Director resumes, and so look like that of a proxy which gives up.
-    private boolean isYoungAndPaused() {
-        return endpoint().director().checkedHealth() == DirectorHealth.SILENT
-                && callbacks.nowNanos() - openedNanos < HoldStatus.RETRIES_NANOS;
-    }
-
-    private void endOutputIfReached() {
-        if (question != null && endpoint().hold().isTrusted()) {
-            // The Director takes it only after this connection.
-            closeQuestion();
-        }
-        if (state != State.QUESTIONED || question != null || !hasFullWindow && (mayRetry() || isYoungAndPaused())) {
-            return;
-        }
-        state = State.QUIET;
-        boolean crowded = endpoint().hold().isCrowded(callbacks.nowNanos());
-        hasty = !hasFullWindow && !crowded;
-        var quietTime = crowded ? SETTLING_TIME : QUIET_TIME;
-        after(hasFullWindow ? Duration.ZERO : quietTime, () -> {
-            if (state == State.QUIET) {
-                askedNanos = callbacks.nowNanos();
-                endOutput();
+    synchronized boolean offer(ConnectionShare share, MessageBatch batch, boolean risky) {
+        if (!hasRoom()) {
+            if (share.equals(inTurn)) {
+                blocked.addFirst(share);
+            } else {
+                blocked.add(share);
             }
-        });
-    }
-
-    private void endOutput() {
-        state = State.CONFIRMING;
-        peer.endOutput(() -> outputEnded = true);
-    }
-
-    private void after(Duration delay, Runnable task) {
-        var _ = callbacks.timers().after(delay, task);
-    }
-
-    /// Ends a connection that the Director keeps open, as if the Director had closed it.
-    void closeInPlaceOfDirector(long nowNanos) {
-        askedNanos = nowNanos;
-        closedNanos = nowNanos;
-        leftOpen = true;
-        finish();
-    }
-
-    private void finish() {
-        state = State.CLOSED;
-        closeQuestion();
-        peer.close();
-        owner.onClosed(slot, close());
-    }
-
-    private HoldStatus.Close close() {
-        return new HoldStatus.Close(openedNanos, askedNanos, closedNanos, hasty, writtenBytes < SMALL_BYTES);
-    }
-
-    /// Resets it, without a call to the owner.
-    void abort(boolean directorFailed) {
-        state = State.CLOSED;
-        closeQuestion();
-        peer.reset();
-        slot.release(directorFailed);
-    }
-
-    @Override
-    public void onData(int bytes) {
-        toleratedBytes -= bytes;
-        if (toleratedBytes < 0) {
-            fail(RejectionCause.DIRECTOR_CONNECT_FAILED, "it sent much data, which a syslog server does not");
+            return false;
         }
-    }
-
-    @Override
-    public void onWritable() {
-        lastProgressNanos = clock.at(callbacks.nowNanos());
-        if (isOpen()) {
-            owner.onReady();
+        inTurn = share.equals(inTurn) ? null : inTurn;
+        writers += share.hasWritten ? 0 : 1;
+        share.hasWritten = true;
+        lastWriteNanos = callbacks.nowNanos();
+        // A Director that has tolerated a shape is likely to tolerate more of it.
+        boolean newShape = (batch.shapes & ~shapes) != 0;
+        shapes |= batch.shapes;
+        if (risky || newShape && Integer.bitCount(shapes) > 1) {
+            riskNanos = lastWriteNanos;
         }
-    }
-
-    @Override
-    public void onInputEnd() {
-        closedNanos = callbacks.nowNanos();
-        if (state == State.CONFIRMING && peer.isFinished()) {
-            checkDelivery(1);
-        } else if (hasWritten && state != State.CLOSED) {
-            onEndedFirst();
+        gathered.add(batch.bytes.retainedSlice());
+        gatheredBytes += batch.bytes.readableBytes();
+        writtenBytes += batch.bytes.readableBytes();
+        addToWindow(settings.resend() ? batch.size() : 0);
+        if (share.eventLoop.equals(eventLoop) && (shares.size() == 1 || gatheredBytes >= GATHERED_BYTES_MAX)) {
+            writeGathered();
         } else {
-            onClosedByDirector("it closed the connection");
+            stepLater();
+        }
+        return true;
+    }
+
+    private void addToWindow(int bytes) {
+        windowBytes += bytes;
+        if (windowBytes >= settings.windowBytes()) {
+            hurry(Wish.AT_ONCE);
+        } else if (windowBytes >= settings.windowBytes() / 2 && windowBytes - bytes < settings.windowBytes() / 2) {
+            // The judge then has its answer when the window is full.
+            var _ = endpoint.judge().mayAsk(facts(), wake);
         }
     }
 
-    /// A proxy can pass a rejection on as a half-close. So only a connection that has been with a collector for a while
-    /// can have been asked to leave.
-    private void onEndedFirst() {
-        var hold = endpoint().hold();
-        boolean reached = reachedNanos != null && closedNanos - reachedNanos >= SETTLING_TIME.toNanos();
-        if (!reached && !hold.isTrusted()) {
-            state = State.PROBING;
-            after(RESET_TIME, this::onRejected);
+    private boolean hasRoom() {
+        return output == Output.OPEN && writable && gatheredBytes < GATHERED_BYTES_MAX;
+    }
+
+    synchronized void onWish(ConnectionShare share, Wish next) {
+        done += (next == Wish.DONE ? 1 : 0) - (share.wish == Wish.DONE ? 1 : 0);
+        share.wish = next;
+        if (next == Wish.SOON || next == Wish.AT_ONCE) {
+            hurry(next);
+        } else if (done == shares.size()) {
+            stepLater();
+        }
+    }
+
+    private void hurry(Wish next) {
+        wish = wish == Wish.AT_ONCE ? wish : next;
+        output = output == Output.OPEN && next == Wish.AT_ONCE ? Output.FULL : output;
+        stepLater();
+    }
+
+    synchronized void urge() {
+        urged = true;
+        output = output == Output.OPEN ? Output.FULL : output;
+        stepLater();
+    }
+
+    synchronized void onTurnOver(ConnectionShare share) {
+        inTurn = share.equals(inTurn) ? null : inTurn;
+        giveTurn();
+    }
+
+    private void giveTurn() {
+        if (inTurn == null && hasRoom() && !blocked.isEmpty()) {
+            inTurn = blocked.removeFirst();
+            inTurn.giveTurn();
+        }
+    }
+
+    /// The first backlog of each periodic run does the work for all.
+    void check(ConnectionShare share, long nowNanos) {
+        if (!shared || nowNanos - checkedNanos >= CloseTimes.TICK / 2) {
+            checkedNanos = nowNanos;
+            share.callbacks.keepJudge(endpoint);
+            if (share.eventLoop.equals(eventLoop)) {
+                tick();
+            } else {
+                eventLoop.execute(this::tick);
+            }
+        }
+    }
+
+    private synchronized void tick() {
+        long nowNanos = callbacks.nowNanos();
+        clock.tick(nowNanos);
+        if (state == State.READ) {
+            rule("it closed the connection as a proxy without its collector does");
+        } else if (!hasEnded() && output != Output.CONNECTING) {
+            watchOpen(nowNanos);
+        }
+    }
+
+    private void watchOpen(long nowNanos) {
+        var judge = endpoint.judge();
+        judge.onOpen(facts());
+        if (judge.standing().phase() == CloseJudge.Phase.FAILING
+                || state == State.PASSED && stalledNanos >= CloseTimes.STALL_MAX) {
+            fail(RejectionCause.DIRECTOR_TIMEOUT, "it hung, or held no connection", Blame.NONE);
             return;
         }
-        if (!peer.canProbe()) {
-            onClosedByDirector("it closed the connection");
+        if (settings.resend()
+                && output == Output.OPEN
+                && openNanos() >= settings.confirmInterval().toNanos()) {
+            output = Output.FULL;
+        }
+        step();
+        progressNanos = output != Output.OPEN || !writable || awaitsJudge() ? progressNanos : clock.at(nowNanos);
+        stalledNanos = clock.at(nowNanos) - progressNanos;
+        unsentNanos = socket.unsentNanos(clock.at(nowNanos));
+    }
+
+    /// Meanwhile a write shows nothing, as the kernel of a Director that hangs takes it too.
+    private boolean awaitsJudge() {
+        return wish != Wish.IN_TIME || endpoint.judge().standing().silent();
+    }
+
+    private void stepLater() {
+        if (!stepDue) {
+            stepDue = true;
+            eventLoop.execute(this::step);
+        }
+    }
+
+    private synchronized void step() {
+        stepDue = false;
+        if (urged && !hasEnded()) {
+            writeGathered();
+            socket.urge();
+        }
+        if (hasEnded() || output == Output.CONNECTING || output == Output.ENDING) {
             return;
         }
-        endedFirst = true;
-        askedNanos = closedNanos;
-        hasty = false;
-        // If the gateway's own end waits behind messages, those are the probe.
-        state = state == State.CONFIRMING ? state : State.PROBING;
-        lastProgressNanos = clock.at(closedNanos);
-        checkDelivery(1);
-    }
-
-    private void onRejected() {
-        if (state == State.PROBING && peer.delivery() != StreamSocket.Delivery.REJECTED) {
-            endpoint().hold().onEndedUnasked(closedNanos);
+        writeGathered();
+        if (!hasEnded() && isDue() && endpoint.judge().mayAsk(facts(), wake)) {
+            output = Output.ENDING;
+            after(wish == Wish.AT_ONCE ? 0 : CloseTimes.QUIET, this::endOutput);
         }
-        onClosedByDirector("it closed the connection");
+        giveTurn();
     }
 
-    /// The Director's FIN may have crossed the last messages, or only our own FIN. No event tells which, so the
-    /// socket is asked again, until it knows or the owner gives up.
-    private void checkDelivery(long retryMillis) {
-        var delivery = peer.delivery();
-        var verdict = endedFirst ? endpoint().hold().judge(close()) : HoldStatus.Verdict.CONFIRMED;
-        if (delivery == StreamSocket.Delivery.REJECTED || verdict == HoldStatus.Verdict.REFUTED) {
-            onClosedByDirector(
-                    endedFirst ? "it closed the connection" : "it closed the connection before it had read everything");
-        } else if (delivery == StreamSocket.Delivery.ACKNOWLEDGED && verdict == HoldStatus.Verdict.CONFIRMED) {
-            finish();
-        } else {
-            boolean sent = endedFirst && retryMillis == DELIVERY_CHECK_MILLIS_MAX && examineHalfClose(verdict);
-            checkDeliveryAfter(sent ? 1 : retryMillis);
-        }
-    }
-
-    /// Takes the next step after the Director has ended its output first, and returns whether that sent anything.
-    private boolean examineHalfClose(HoldStatus.Verdict verdict) {
-        if (state == State.PROBING && peer.probe()) {
-            state = State.CHECKING;
+    private boolean isDue() {
+        if (output == Output.FULL || wish != Wish.IN_TIME || socket.hasOutdatedAddress()) {
             return true;
         }
-        if (state == State.CHECKING && verdict == HoldStatus.Verdict.CONFIRMED) {
-            lastProgressNanos = clock.at(callbacks.nowNanos());
-            endOutput();
+        var standing = endpoint.judge().standing();
+        if (shared && standing.phase() != CloseJudge.Phase.PROVEN) {
+            // The confirmation would come no sooner.
+            return false;
+        }
+        boolean cheap = shared && standing.manner() != CloseJudge.Manner.LATE;
+        if (!shared && standing.crowded() && openNanos() >= CloseTimes.RETRY) {
+            // Other Devices wait for its place.
             return true;
         }
-        return false;
+        long dueNanos = Math.min(standing.askByNanos(), cheap ? CloseTimes.PROOF : Long.MAX_VALUE);
+        return done == shares.size() || settings.resend() && openNanos() >= dueNanos;
     }
 
-    private void checkDeliveryAfter(long millis) {
-        after(Duration.ofMillis(millis), () -> {
-            if (state != State.CLOSED) {
-                checkDelivery(Math.min(2 * millis, DELIVERY_CHECK_MILLIS_MAX));
+    private void writeGathered() {
+        if (gatheredBytes > 0) {
+            gatheredBytes = 0;
+            progressNanos = awaitsJudge() ? progressNanos : clock.at(lastWriteNanos);
+            while (!gathered.isEmpty()) {
+                socket.write(gathered.removeFirst());
             }
-        });
+            socket.flush();
+            writable = socket.isWritable();
+            hasLagged |= !writable;
+        }
+    }
+
+    private synchronized void endOutput() {
+        if (!hasEnded()) {
+            onProgress();
+            socket.endOutput(this::onOutputEnded);
+        }
+    }
+
+    private synchronized void onOutputEnded() {
+        askedNanos = callbacks.nowNanos();
+        onProgress();
+        if (!hasEnded() && !hasLagged && endpoint.judge().standing().manner() == CloseJudge.Manner.LATE) {
+            enter(State.PASSED);
+        }
+    }
+
+    private void onProgress() {
+        progressNanos = clock.at(callbacks.nowNanos());
+        stalledNanos = 0;
+    }
+
+    private void after(long nanos, Runnable task) {
+        var _ = callbacks.timers().after(Duration.ofNanos(nanos), task);
+    }
+
+    private CloseJudge.Connection facts() {
+
+        return new CloseJudge.Connection(
+                openedNanos,
+                connectedNanos,
+                lastWriteNanos,
+                writtenBytes,
+                wish == Wish.AT_ONCE,
+                riskNanos,
+                askedNanos,
+                settings.resend());
+    }
+
+    synchronized void endIfUnanswered() {
+        if (isCurrent() && askedNanos != null && stalledNanos >= 2 * CloseTimes.RETRY) {
+            enter(State.UNANSWERED);
+        }
     }
 
     @Override
-    public void onBroken(RejectionCause cause, String reason) {
+    public synchronized void onConnected() {
+        if (!hasEnded()) {
+            output = Output.OPEN;
+            connectedNanos = callbacks.nowNanos();
+            lastWriteNanos = connectedNanos;
+            onWritable();
+        }
+    }
+
+    @Override
+    public synchronized void onWritable() {
+        writable = true;
+        onProgress();
+        giveTurn();
+    }
+
+    @Override
+    public synchronized void onConnectFailed(RejectionCause cause, String reason) {
+        if (!hasEnded()) {
+            fail(cause, reason, Blame.NONE);
+        }
+    }
+
+    @Override
+    public synchronized void onInputEnd() {
+        if (askedNanos == null) {
+            onClosed(false, "it closed the connection");
+        } else {
+            checkDelivery(CloseTimes.QUIET / 10);
+        }
+    }
+
+    /// The Director's FIN may have crossed the last messages, or only the gateway's own FIN. No event tells which, so
+    /// the socket is asked until it knows, or the backlogs give up.
+    private synchronized void checkDelivery(long retryNanos) {
+        var delivery = hasEnded() ? StreamSocket.Delivery.REJECTED : socket.delivery();
+        if (delivery == StreamSocket.Delivery.PENDING) {
+            after(retryNanos, () -> checkDelivery(Math.min(2 * retryNanos, CloseTimes.TICK)));
+        } else {
+            onClosed(
+                    delivery == StreamSocket.Delivery.REJECTED,
+                    "it closed the connection before it had read everything");
+        }
+    }
+
+    @Override
+    public synchronized void onBroken(RejectionCause cause, String reason) {
         if (cause == RejectionCause.DIRECTOR_RESET) {
-            onClosedByDirector(reason);
+            onClosed(true, reason);
         } else {
-            fail(cause, reason);
+            onConnectFailed(cause, reason);
         }
     }
 
-    private void onClosedByDirector(String reason) {
-        if (state != State.CLOSED) {
-            if (!hasWritten) {
-                callbacks.onDirectorFailure(slot.endpoint(), "closed a connection before it got a message");
-            }
-            fail(RejectionCause.DIRECTOR_RESET, reason);
+    private void onClosed(boolean reset, String reason) {
+        if (hasEnded()) {
+            return;
+        }
+        if (writers == 0 && askedNanos == null) {
+            callbacks.onDirectorFailure(endpoint, "closed a connection before it got a message");
+        }
+        long nowNanos = callbacks.nowNanos();
+        close = new CloseJudge.Close(nowNanos, clock.at(nowNanos) - progressNanos, reset);
+        rule(reason);
+    }
+
+    private void rule(String reason) {
+        var closed = Objects.requireNonNull(close);
+        switch (endpoint.judge().judge(facts(), closed)) {
+            case CONFIRMED -> enter(State.CONFIRMED);
+            case PENDING -> enter(State.READ);
+            case DOUBTED -> fail(RejectionCause.DIRECTOR_RESET, "its close may have had another reason", Blame.NONE);
+            case BROKEN -> fail(RejectionCause.DIRECTOR_RESET, reason, writers > 1 ? Blame.SHARED : Blame.ALONE);
         }
     }
 
-    private void fail(RejectionCause cause, String reason) {
-        abort(cause.directorFailed());
-        endpoint().hold().onConnectionFailed();
-        owner.onFailed(cause, reason);
+    private void fail(RejectionCause cause, String reason, Blame blame) {
+        failure = new Failure(cause, reason, blame);
+        enter(State.FAILED);
+    }
+
+    private void enter(State next) {
+        if (next == state) {
+            return;
+        }
+        if (!hasEnded() && next != State.PASSED) {
+            output = Output.ENDING;
+            gathered.forEach(ByteBuf::release);
+            gathered.clear();
+            eventLoop.execute(next == State.FAILED && writers > 0 ? socket::reset : socket::close);
+            eventLoop.execute(onEnded);
+        }
+        state = next;
+        // Those that have waited longest are the first on the next connection.
+        blocked.addAll(shares);
+        blocked.forEach(ConnectionShare::wake);
+        blocked.clear();
     }
 }

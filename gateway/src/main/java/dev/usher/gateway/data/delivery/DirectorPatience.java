@@ -1,65 +1,47 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
-/// Says when a [SyslogBacklog] leaves a Director before `messages.confirm_timeout` is over: for the spool, if the
-/// Director is slow, and for another Director, if it hangs. *Confined to one event loop.*
-final class DirectorPatience {
-    /// How long a slow Director has to confirm what it got, before that is spooled too.
-    private static final long OVERFLOW_CONFIRM_NANOS = Duration.ofSeconds(2).toNanos();
+/// Makes a [SyslogBacklog] leave a Director that takes too long. *Confined to one event loop.*
+record DirectorPatience(
+        SyslogBacklog backlog,
+        SyslogSettings settings,
+        UpstreamCallbacks callbacks,
+        BacklogOwner owner,
+        FailedAttempts failures) {
 
-    /// A Director that works closes an empty connection within this time.
-    private static final long ANSWER_NANOS = Duration.ofSeconds(1).toNanos();
+    /// By the third periodic run, the kernel has been urged and has not taken the messages.
+    private static final long UNSENT_NANOS_MAX = Duration.ofMillis(250).toNanos();
 
-    private final Backlog backlog;
-    private final Overflow overflow;
-    private final BacklogOwner owner;
-
-    /// Since when the overflow waits for the end of the connection; null if it does not.
-    private @Nullable Long overflowNanos;
-
-    DirectorPatience(Backlog backlog, Overflow overflow, BacklogOwner owner) {
-        this.backlog = backlog;
-        this.overflow = overflow;
-        this.owner = owner;
-    }
-
-    /// Notes when the overflow wants the waiting messages, and returns whether it can wait no longer for the
-    /// Director to confirm the earlier ones.
-    boolean isTooSlow(MessageQueue queue, long nowNanos) {
-        if (overflowNanos == null
-                && overflow.takesOver(backlog)
-                && (backlog.isCritical()
-                        || queue.nextHistory() == MessageQueue.History.NEW
-                                && owner.pressure() == BacklogOwner.Pressure.FULL)) {
-            overflowNanos = nowNanos;
+    /// To be called with each periodic run.
+    void watch(Transfer transfer) {
+        if (!settings.resend() && owner.feed() != BacklogOwner.Feed.CONNECTION) {
+            transfer.endIfUnanswered();
         }
-        return overflowNanos != null && (backlog.isCritical() || nowNanos - overflowNanos >= OVERFLOW_CONFIRM_NANOS);
-    }
-
-    boolean overflowWaits() {
-        return overflowNanos != null;
-    }
-
-    void onConnectionEnded() {
-        overflowNanos = null;
-    }
-
-    /// Whether many sources wait for a Director that has stopped, while another one answers. A `tcp` check does not
-    /// notice that, but the [HoldCheck] does: a Director that is only slow still closes empty connections.
-    boolean hangs(DirectorConnection connection, long nowNanos) {
-        if (!owner.isShared() || !connection.waitsForDirector() || connection.idleNanos(nowNanos) < ANSWER_NANOS) {
-            return false;
+        long stalledNanos = transfer.stalledNanos();
+        long unsentNanos = transfer.unsentNanos();
+        if (transfer.state() != Transfer.State.UNDER_WAY || stalledNanos + unsentNanos == 0) {
+            return;
         }
-        var directors = backlog.directors();
-        long silenceNanos = backlog.isCritical()
-                ? 0
-                : directors.healthSettings().silenceTimeout().toNanos();
-        long unansweredNanos = connection.endpoint().hold().unansweredNanos(nowNanos);
-        return unansweredNanos >= Math.max(ANSWER_NANOS, silenceNanos)
-                && directors.selectable().stream()
-                        .anyMatch(other -> other.hold().unansweredNanos(nowNanos) < ANSWER_NANOS
-                                && other.hold().seemsAliveSince(nowNanos - unansweredNanos));
+        boolean spools = settings.resend() && backlog.hasWritten() && backlog.overflow.protects(backlog);
+        if (stalledNanos >= failures.timeoutNanos()) {
+            failures.onTimeout();
+            callbacks.onDirectorStalled(transfer.endpoint());
+            backlog.leave(true, "it did not read its messages within messages.confirm_timeout");
+        } else if (spools && (stalledNanos >= CloseTimes.STALL_MAX || unsentNanos >= UNSENT_NANOS_MAX)) {
+            backlog.leave(false, "it was too slow, so its messages were spooled");
+            if (unsentNanos > 0
+                    || backlog.directors().selectable().stream()
+                            .allMatch(each -> failures.directors.contains(each.director()))) {
+                backlog.overflow.evict(backlog);
+            }
+        } else if (unsentNanos > 0 && backlog.overflow.protects(backlog)) {
+            transfer.urge();
+        } else if (settings.resend()
+                && backlog.isCritical()
+                && backlog.receipt().isSilentAlone(transfer.endpoint(), backlog.directors())) {
+            backlog.leave(true, "it hung");
+        }
     }
 }

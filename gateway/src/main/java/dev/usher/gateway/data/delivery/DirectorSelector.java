@@ -54,6 +54,13 @@ public interface DirectorSelector {
         return hasUnchecked() || routed().target().fallback() != null;
     }
 
+    /// Whether a syslog Director other than `endpoint` is in rotation, and answers.
+    default boolean hasAnsweringPeer(EndpointHealth endpoint) {
+        return selectable().stream()
+                .anyMatch(other ->
+                        !other.equals(endpoint) && !other.judge().standing().silent());
+    }
+
     HealthSettings healthSettings();
 
     /// Why nothing can be picked.

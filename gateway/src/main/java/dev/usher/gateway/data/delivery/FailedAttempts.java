@@ -62,9 +62,9 @@ final class FailedAttempts {
         probationNanos = PROBATION_NANOS;
     }
 
-    /// Whether a connection that has been open for `idleNanos` has passed any probation.
-    boolean mayWrite(long idleNanos) {
-        probationNanos = idleNanos < probationNanos ? probationNanos : 0;
+    /// Whether `transfer` has passed any probation.
+    boolean mayWrite(Transfer transfer) {
+        probationNanos = probationNanos > 0 && transfer.openNanos() < probationNanos ? probationNanos : 0;
         return probationNanos == 0;
     }
 

@@ -1,34 +1,30 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolBatch.Kind;
-import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// The messages of one [SyslogBacklog], from their arrival until a Director has confirmed them.
 ///
 /// They are kept in batches of whole messages, which pass in order through three states: waiting, unconfirmed (written
-/// to the current connection), and among the [PendingCloses]. A batch is what one read of the Device brought.
+/// to the current connection), and among the [PendingReceipts]. A batch is what one read of the Device brought.
 /// *Confined to one event loop.*
 public final class MessageQueue {
     private static final int BATCH_BYTES_MAX = 64 << 10;
-
-    /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
-    private static final int BATCH_OVERHEAD_BYTES = 192;
-
-    /// After so many broken connections a batch is suspect, and after so many it is given up.
-    private static final int BREAKS_OF_SUSPECT = 2;
-
-    private static final int BREAKS_MAX = 4;
 
     private final UpstreamCallbacks callbacks;
     private final MessageAccounting accounting;
     private final BatchOrigins origins;
     private final Batches waiting = new Batches();
     private final Batches unconfirmed = new Batches();
+
+    long appendedWithoutPriority;
 
     /// The size of the waiting batches that were never written.
     private long newBytes;
@@ -41,43 +37,13 @@ public final class MessageQueue {
         NEW,
         /// It was written to a Director.
         RESENT,
-        /// It may be what breaks connections, so it is written only to a Director that holds an empty one.
+        /// It may be what breaks connections, so it is written only to a Director that is known to work.
         SUSPECT
-    }
-
-    private static final class Batch {
-        private final ByteBuf bytes;
-
-        /// Where the notes of its [BatchOrigins] begin.
-        private int notesStart;
-
-        private int messages;
-        private boolean written;
-        private long arrivalNanos;
-        private boolean countsOctets;
-
-        /// Whether a Director may have got it before it was spooled.
-        private boolean sentBefore;
-
-        /// How many Directors closed their connection while they had it.
-        private int brokenConnections;
-
-        /// Whether the Director to which it was last written had taken other messages since it broke a connection.
-        private boolean onTrial;
-
-        Batch(ByteBuf bytes) {
-            this.bytes = bytes;
-            this.notesStart = bytes.capacity();
-        }
-
-        int size() {
-            return bytes.capacity() + BATCH_OVERHEAD_BYTES;
-        }
     }
 
     /// Batches in order, and the memory that they take.
     static final class Batches {
-        private final ArrayDeque<Batch> list = new ArrayDeque<>(4);
+        private final ArrayDeque<MessageBatch> list = new ArrayDeque<>(4);
         private long size;
 
         /// With `resend: off`, the messages that were released and may still lie unread: at least those in the last
@@ -91,12 +57,12 @@ public final class MessageQueue {
             return size;
         }
 
-        private void addLast(Batch batch) {
+        private void addLast(MessageBatch batch) {
             list.addLast(batch);
             size += batch.size();
         }
 
-        private Batch removeFirst() {
+        private MessageBatch removeFirst() {
             size -= list.getFirst().size();
             return list.removeFirst();
         }
@@ -109,8 +75,12 @@ public final class MessageQueue {
             return messages;
         }
 
+        Stream<MessageBatch> stream() {
+            return list.stream();
+        }
+
         boolean hasLastAttempt() {
-            return list.stream().anyMatch(MessageQueue::isLastAttempt);
+            return list.stream().anyMatch(MessageBatch::isLastAttempt);
         }
 
         /// The earlier of `nanos` and the arrival of each batch.
@@ -150,10 +120,11 @@ public final class MessageQueue {
                 || batch.countsOctets != countsOctets
                 || batch.sentBefore != sentBefore) {
             int capacity = Math.max(neededBytes, Math.min(expectedBytes, BATCH_BYTES_MAX));
-            batch = new Batch(callbacks.allocator().directBuffer(capacity, capacity));
-            batch.arrivalNanos = callbacks.nowNanos();
-            batch.countsOctets = countsOctets;
-            batch.sentBefore = sentBefore;
+            batch = new MessageBatch(
+                    callbacks.allocator().directBuffer(capacity, capacity),
+                    countsOctets,
+                    sentBefore,
+                    callbacks.nowNanos());
             waiting.addLast(batch);
             newBytes += batch.size();
             callbacks.addBufferedBytes(batch.size());
@@ -164,29 +135,35 @@ public final class MessageQueue {
         return batch.bytes;
     }
 
+    /// Notes the shape of a message that was just appended.
+    public void onAppended(MessageShape shape) {
+        waiting.list.getLast().count(shape);
+        appendedWithoutPriority += shape.hasPriority() ? 0 : 1;
+    }
+
+    /// The first waiting batch; there must be one.
+    MessageBatch next() {
+        return waiting.list.getFirst();
+    }
+
     public void setSentBefore(boolean value) {
         sentBefore = value;
     }
 
-    /// When the first waiting batch arrived; there must be one.
-    long firstArrivalNanos() {
-        return waiting.list.getFirst().arrivalNanos;
-    }
-
     /// Moves the first waiting batch to `queue`.
-    void spoolFirst(SpoolQueue queue) {
+    void spoolFirst(BiConsumer<SpoolBatch, Runnable> queue) {
         var batch = removeWaiting();
         callbacks.addBufferedBytes(-batch.size());
         long arrivalMillis =
                 callbacks.epochMillis() - TimeUnit.NANOSECONDS.toMillis(callbacks.nowNanos() - batch.arrivalNanos);
-        var kind = batch.countsOctets ? Kind.OCTET_COUNTED : Kind.LINES;
+
         origins.spool(
                 new BatchOrigins.Spilled(
-                        batch.bytes, batch.notesStart, batch.messages, kind, batch.written, arrivalMillis),
+                        batch.bytes, batch.notesStart, batch.messages, batch.kind(), batch.written, arrivalMillis),
                 queue);
     }
 
-    private Batch removeWaiting() {
+    private MessageBatch removeWaiting() {
         var batch = waiting.removeFirst();
         newBytes -= batch.written ? 0 : batch.size();
         return batch;
@@ -216,28 +193,25 @@ public final class MessageQueue {
         if (next == null || !next.written) {
             return History.NEW;
         }
-        return next.brokenConnections < BREAKS_OF_SUSPECT ? History.RESENT : History.SUSPECT;
+        return next.isSuspect() ? History.SUSPECT : History.RESENT;
     }
 
     /// Whether the next batch may be given up if one more connection breaks with it.
     boolean isLastAttempt() {
-        return waiting.size > 0 && isLastAttempt(waiting.list.getFirst());
-    }
-
-    private static boolean isLastAttempt(Batch batch) {
-        return batch.brokenConnections == BREAKS_MAX - 1;
+        return waiting.size > 0 && next().isLastAttempt();
     }
 
     boolean hasOnlyLastAttempts() {
-        return waiting.list.stream().allMatch(MessageQueue::isLastAttempt);
+        return waiting.list.stream().allMatch(MessageBatch::isLastAttempt);
     }
 
     /// Moves the first batch that is not before its last attempt to the front, and returns whether there is one.
     boolean letAnotherPass() {
         for (var batches = waiting.list.iterator(); batches.hasNext(); ) {
             var batch = batches.next();
-            if (!isLastAttempt(batch)) {
+            if (!batch.isLastAttempt()) {
                 batches.remove();
+                batch.waitingNanos = waiting.list.isEmpty() ? batch.waitingNanos : next().waitingNanos;
                 waiting.list.addFirst(batch);
                 return true;
             }
@@ -250,23 +224,16 @@ public final class MessageQueue {
         return waiting.earliestArrival(unconfirmed.earliestArrival(nanos));
     }
 
-    /// How many messages [#takeNext] would give that were never written.
-    int nextNewMessages() {
-        var batch = waiting.list.peekFirst();
-        return batch == null || batch.written ? 0 : batch.messages;
-    }
-
-    /// The next waiting batch, to be written; it is unconfirmed from now on.
+    /// Notes that the first waiting batch was written; it is unconfirmed from now on.
     ///
     /// @param othersTaken whether its Director has confirmed messages since a connection last broke
-    ByteBuf takeNext(boolean othersTaken) {
+    void onWritten(boolean othersTaken) {
         var batch = removeWaiting();
         batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
         accounting.count(
                 batch.written || batch.sentBefore ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
         batch.written = true;
-        return batch.bytes.retainedSlice();
     }
 
     /// Removes what was written, as its connection has ended. It has to be given to [#forget] or [#resend].
@@ -304,6 +271,8 @@ public final class MessageQueue {
 
     /// Lets `batches` wait again, before the messages that are waiting already.
     void resend(Batches batches) {
+        long waitingNanos = waiting.size > 0 ? next().waitingNanos : callbacks.nowNanos();
+        batches.list.forEach(batch -> batch.waitingNanos = waitingNanos);
         batches.prependTo(waiting);
         accounting.count(Outcome.POSSIBLY_LOST, batches.released);
         callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");
@@ -316,16 +285,23 @@ public final class MessageQueue {
         long lost = 0;
         for (int i = batches.list.size(); i > 0; i--) {
             var batch = batches.removeFirst();
-            if (isLastAttempt(batch) && batch.onTrial) {
+            if (batch.isLastAttempt() && batch.onTrial) {
                 lost += release(batch);
             } else {
-                batch.brokenConnections = Math.min(batch.brokenConnections + 1, BREAKS_MAX - 1);
+                batch.brokenConnections = Math.min(batch.brokenConnections + 1, MessageBatch.BREAKS_MAX - 1);
                 batches.addLast(batch);
             }
         }
         leaveToDirector(lost);
         accounting.count(Outcome.POSSIBLY_LOST, lost);
         return lost;
+    }
+
+    /// Puts `parts`, which have the same messages, in the place of `batches`.
+    void replace(Batches batches, List<MessageBatch> parts) {
+        releaseAll(batches);
+        parts.forEach(batches::addLast);
+        callbacks.addBufferedBytes(batches.size);
     }
 
     /// Gives up all messages that are waiting, and returns how many they were.
@@ -353,7 +329,7 @@ public final class MessageQueue {
     }
 
     /// Returns the number of its messages.
-    private int release(Batch batch) {
+    private int release(MessageBatch batch) {
         callbacks.addBufferedBytes(-batch.size());
         batch.bytes.release();
         return batch.messages;

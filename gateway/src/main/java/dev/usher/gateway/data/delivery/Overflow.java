@@ -57,16 +57,16 @@ public interface Overflow {
         return false;
     }
 
-    /// Whether it would do so, if the backlog stopped trying its slow or failing Directors.
-    default boolean takesOver(Backlog backlog) {
+    /// Whether it keeps messages safer than memory does, so that none may stay in memory alone.
+    default boolean protects(Backlog backlog) {
         return false;
     }
 
     /// Called when messages wait that cannot be sent now.
     default void onHeldUp(Backlog backlog) {}
 
-    /// Called when the backlog opens a connection for its waiting messages.
-    default void onConnecting() {}
+    /// Called when the backlog sends waiting messages.
+    default void onSending() {}
 
     /// Called when a new message was dropped, as memory had no room.
     default void onRefused(Backlog backlog) {}

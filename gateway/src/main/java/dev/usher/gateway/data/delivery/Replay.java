@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Brings one queue of a spool to backlogs, in rounds. Once a round is sent, new messages can no longer overtake it;
+/// Brings one queue of a spool to backlogs, in rounds. Once a round is read, new messages can no longer overtake it;
 /// once no backlog may have to send it again, the spool deletes it. A subclass sets the size and the pace of the
 /// rounds.
 /// *Confined to one event loop.*
@@ -43,6 +43,9 @@ public abstract class Replay {
 
     /// The oldest first. Subclasses limit their number.
     private final ArrayDeque<Round> sent = new ArrayDeque<>();
+
+    /// The last of those, which new messages could still overtake.
+    private final ArrayDeque<Round> unread = new ArrayDeque<>();
 
     private final List<Runnable> drops = new ArrayList<>();
     private State state = State.GATHERING;
@@ -78,6 +81,11 @@ public abstract class Replay {
 
     /// The earlier of `nanos` and the time at which it took the oldest message that it may have to send again.
     abstract long earliestUnsettled(long nanos);
+
+    /// The same for the messages that new ones must not overtake.
+    long earliestUnread(long nanos) {
+        return nanos;
+    }
 
     /// Ends all backlogs.
     abstract void clear();
@@ -121,8 +129,9 @@ public abstract class Replay {
         state = State.GATHERING;
         var chunks = reader.takeReceipts();
         if (!chunks.isEmpty()) {
-            reader.queue.markDelivered(chunks);
+
             sent.add(new Round(ticker.nanos(), chunks, List.copyOf(drops)));
+            unread.add(sent.getLast());
             drops.clear();
             deleteSettled();
             reader.wake();
@@ -130,7 +139,11 @@ public abstract class Replay {
         return true;
     }
 
-    private void deleteSettled() {
+    final void deleteSettled() {
+        long unreadNanos = earliestUnread(ticker.nanos() + 1);
+        while (!unread.isEmpty() && unread.getFirst().endNanos - unreadNanos < 0) {
+            reader.queue.markDelivered(unread.removeFirst().chunks);
+        }
         long earliestNanos = earliestUnsettled(ticker.nanos() + 1);
         var chunks = new ArrayList<SpoolChunk.Receipt>();
         while (!sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
@@ -152,16 +165,11 @@ public abstract class Replay {
         return sent.size();
     }
 
-    /// How many chunks were read and are not deleted.
-    final int unsettledChunks() {
-        return reader.chunks()
-                + sent.stream().mapToInt(round -> round.chunks.size()).sum();
-    }
-
     /// Begins again at the first batch that is not deleted. A backlog may be the caller.
     final void rewind() {
         state = State.FAILED;
         sent.clear();
+        unread.clear();
         drops.clear();
         reader.rewind();
     }

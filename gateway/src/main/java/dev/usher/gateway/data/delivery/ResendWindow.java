@@ -1,22 +1,32 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.delivery.MessageQueue.History;
+import java.time.Duration;
 
-/// Says how much a [SyslogBacklog] writes to one connection before its Director has to confirm.
+/// Says how much a [SyslogBacklog] gives one [Transfer], and when it wants the receipt.
 ///
-/// Messages that are sent again have small connections of their own, so that one which breaks Directors takes few
-/// others with it. *Confined to one event loop.*
+/// Messages that are sent again have small transfers, so that one which breaks Directors takes few others with it.
+/// *Confined to one event loop.*
 final class ResendWindow {
+
     /// The window for messages that are sent again, and while memory is short.
     private static final int SMALL_BYTES = 128 << 10;
+
+    /// The age at which messages are confirmed while memory is short.
+    private static final long AGE_NANOS_MIN = Duration.ofMillis(500).toNanos();
 
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
     private final MessageQueue queue;
     private final ConfirmationSchedule schedule;
 
-    /// That of all messages on the connection.
-    private MessageQueue.History history = MessageQueue.History.NEW;
+    /// Those of the transfer's first batch.
+    private History history = History.NEW;
+
+    private long part;
+    private long firstWriteNanos;
+    private boolean empty = true;
 
     ResendWindow(SyslogSettings settings, UpstreamCallbacks callbacks, MessageQueue queue) {
         this.settings = settings;
@@ -26,47 +36,56 @@ final class ResendWindow {
                 settings.confirmInterval(), callbacks.nextScheduleNumber(), callbacks.nowNanos());
     }
 
-    /// Begins the window of a new connection.
+    /// Begins the window of a new transfer; a batch must wait.
     void open() {
         history = queue.nextHistory();
+        part = queue.next().part;
+        empty = true;
     }
 
-    MessageQueue.History history() {
-        return history;
+    boolean isEmpty() {
+        return empty;
     }
 
-    boolean takesNext() {
-        return hasNext() && !isFull();
+    /// Whether the first waiting batch may follow those of this transfer. New messages need not wait for a resend.
+    boolean fitsNext() {
+        var next = queue.nextHistory();
+        return queue.next().part == part && (next == history || history == History.RESENT && next == History.NEW);
     }
 
-    boolean isHalfFull() {
-        return queue.unconfirmedBytes() >= bytes() / 2;
+    void onWritten(long nowNanos) {
+        firstWriteNanos = isEmpty() ? nowNanos : firstWriteNanos;
+        empty = false;
     }
 
     boolean isFull() {
-        return queue.unconfirmedBytes() >= bytes();
+        return queue.unconfirmedBytes() >= (history == History.NEW ? fullBytes() : smallBytes());
     }
 
-    /// @param finishing whether no more messages will be added
-    /// @param ageNanos the time since the first write to the connection
-    boolean isConfirmationDue(boolean finishing, long ageNanos, long nowNanos) {
-        if ((finishing || history != MessageQueue.History.NEW || queue.nextHistory() != MessageQueue.History.NEW)
-                && !hasNext()) {
+    /// @param alone whether the backlog has its connection to itself; a shared one has a schedule of its own
+    boolean isConfirmationDue(boolean alone, long nowNanos) {
+        if (history != History.NEW && queue.nextHistory() == History.NEW) {
             return true;
         }
-        return settings.resend() && (isFull() || schedule.isDue(ageNanos, nowNanos));
+        long ageNanos = nowNanos - firstWriteNanos;
+        return settings.resend() && (alone && schedule.isDue(ageNanos, nowNanos) || isTooOldForMemory(ageNanos));
+    }
+
+    /// From half of the way to short memory on, the allowed age shrinks, so the oldest messages are confirmed first.
+    private boolean isTooOldForMemory(long ageNanos) {
+        return ageNanos >= AGE_NANOS_MIN
+                && ageNanos
+                        >= 2
+                                * (1 - callbacks.memoryFill())
+                                * settings.confirmInterval().toNanos();
     }
 
     /// The size of a window of new messages.
     long fullBytes() {
-        return callbacks.isMemoryShort() ? Math.min(SMALL_BYTES, settings.windowBytes()) : settings.windowBytes();
+        return callbacks.isMemoryShort() ? smallBytes() : settings.windowBytes();
     }
 
-    private long bytes() {
-        return history == MessageQueue.History.NEW ? fullBytes() : Math.min(SMALL_BYTES, settings.windowBytes());
-    }
-
-    private boolean hasNext() {
-        return queue.waitingBytes() > 0 && queue.nextHistory() == history;
+    private long smallBytes() {
+        return Math.min(SMALL_BYTES, settings.windowBytes());
     }
 }

@@ -11,12 +11,14 @@ import dev.usher.gateway.data.state.WeightedTurns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers the datagrams of one route by TCP. All sources share one [SyslogBacklog], and so one connection, for each
-/// Director, and a hash of its address keeps a source in one of them.
+/// Delivers the datagrams of one route by TCP. All sources share one [SyslogBacklog], for each Director, and a hash
+/// of its address keeps a source in one of them. A source that could harm the others is set apart.
 ///
 /// A backlog whose Director leaves moves to another as a whole. The sources are dealt out anew only at a calm moment,
 /// to new backlogs that wait for the old ones to end, so each source's order holds. *Confined to one event loop.*
@@ -31,16 +33,19 @@ public final class SharedConnections {
 
     private static final int SOURCE_BUCKETS = 4096;
 
-    /// The parts of `limits.queue_size` from which the pressure is full, and critical.
-    private static final int FULL_SHARE = 8;
+    /// So many sources are set apart. Of further ones only the unusual datagrams are, in a few common backlogs.
+    private static final int APART_MAX = 256;
 
+    private static final int COMMON_APART = 16;
+
+    /// From this part of `limits.queue_size` on, a backlog is critical.
     private static final int CRITICAL_SHARE = 2;
 
     private final DatagramBacklogs shared;
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
     private final DirectorSelector directors;
-    private final TimeoutClock clock;
+
     private final DatagramOrigins origins = new DatagramOrigins();
     private final WeightedTurns turns = new WeightedTurns();
     private final List<Lane> active = new ArrayList<>();
@@ -51,6 +56,7 @@ public final class SharedConnections {
     /// For each hash of a source, its backlog in this deal; null until that is needed.
     private final @Nullable Lane[] byBucket = new Lane[SOURCE_BUCKETS];
 
+    private final Map<ApartKey, Lane> apart = new LinkedHashMap<>();
     private long dealtNanos;
     private long unreportedDrops;
 
@@ -59,6 +65,10 @@ public final class SharedConnections {
 
     /// The messages of all backlogs that were never written.
     private long newBytes;
+
+    /// @param source null for a common backlog
+    /// @param index that of the Director with `spread`, or of the common backlog
+    private record ApartKey(@Nullable IpAddress source, int index) {}
 
     /// Appends one framed datagram.
     public interface Writer {
@@ -71,13 +81,13 @@ public final class SharedConnections {
         this.settings = settings;
         this.callbacks = callbacks;
         this.directors = callbacks.directors();
-        this.clock = new TimeoutClock(callbacks.nowNanos());
+
         deal();
     }
 
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
-    public boolean append(SpoolOrigin origin, int length, Writer writer) {
-        var lane = settings.spread() ? active.get(turns.next()) : laneOf(origin.source());
+    public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
+        var lane = laneOf(origin.source(), settings.spread() ? turns.next() : 0, shape != MessageShape.USUAL);
         if (lane.exceeds(1)
                 && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
                         || relievedNanos != shared.loop.nowNanos())) {
@@ -103,6 +113,26 @@ public final class SharedConnections {
             callbacks.onInternalError(error);
             return false;
         }
+    }
+
+    private Lane laneOf(IpAddress source, int turn, boolean disturbing) {
+        var usual = settings.spread() ? active.get(turn) : laneOf(source);
+        if (!disturbing) {
+            return apart.isEmpty() ? usual : apart.getOrDefault(new ApartKey(source, turn), usual);
+        }
+        var own = new ApartKey(source, turn);
+        var common = new ApartKey(null, Math.floorMod(source.hashCode() + turn, COMMON_APART));
+        var key = apart.size() < APART_MAX || apart.containsKey(own) ? own : common;
+        var lane = apart.get(key);
+        if (lane == null) {
+            lane = new Lane(usual.backlog.endpoint(), key);
+            lane.earlier.addAll(replaced);
+            lane.earlier.add(usual);
+            lane.earlier.add(apart.getOrDefault(common, usual));
+            apart.put(key, lane);
+        }
+        lane.disturbedNanos = shared.loop.nowNanos();
+        return lane;
     }
 
     private Lane laneOf(IpAddress source) {
@@ -132,23 +162,28 @@ public final class SharedConnections {
     public void runPeriodicTasks() {
         shared.countReceived();
         long nowNanos = callbacks.nowNanos();
-        clock.tick(nowNanos);
+
         callbacks.onMessagesLost(
                 unreportedDrops, "they were dropped, as neither limits.queue_size nor a spool had room");
         unreportedDrops = 0;
         if (shared.isClosing()) {
-            active.forEach(lane -> lane.backlog.finish());
+            lanes().forEach(lane -> lane.backlog.finish());
         } else if (replaced.isEmpty()
                 && nowNanos - dealtNanos >= REDEAL_NANOS
                 && isOutdated()
                 && active.stream().allMatch(lane -> lane.backlog.isCalm())) {
             deal();
         }
-        lanes().forEach(lane -> lane.backlog.closeIfLeftOpen(nowNanos));
+
         replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
         replaced.forEach(Lane::onQueueChanged);
         replaced.removeIf(lane -> lane.backlog.isFinished());
         active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        List.copyOf(apart.values()).forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        apart.values().forEach(Lane::onQueueChanged);
+        apart.values()
+                .removeIf(
+                        lane -> lane.backlog.isEmpty() && nowNanos - lane.disturbedNanos >= CompanyChoice.MEMORY_NANOS);
     }
 
     private boolean isOutdated() {
@@ -164,11 +199,20 @@ public final class SharedConnections {
         replaced.addAll(active);
         active.clear();
         Arrays.fill(byBucket, null);
-        directors.selectable().forEach(endpoint -> active.add(new Lane(endpoint)));
+        directors.selectable().forEach(endpoint -> active.add(new Lane(endpoint, null)));
         if (active.isEmpty()) {
-            active.add(new Lane(null));
+            active.add(new Lane(null, null));
         }
         turns.setReceivers(active, lane -> lane.share);
+        apart.forEach((key, lane) -> {
+            var home = (key.source == null || settings.spread()
+                            ? active.get(key.index % active.size())
+                            : laneOf(key.source))
+                    .home;
+            if (home != null) {
+                lane.backlog.moveTo(home);
+            }
+        });
     }
 
     private boolean mayUseActive() {
@@ -187,19 +231,14 @@ public final class SharedConnections {
 
     /// Has Directors confirm what they have got, and stays usable.
     public void requestConfirmations() {
+        apart.values().forEach(lane -> lane.backlog.requestConfirmation());
         if (replaced.isEmpty() && inFlight() > 0) {
             deal();
         }
     }
 
     private void advance() {
-        // The active backlogs cannot spool before the replaced ones have.
-        if (!mayUseActive()
-                && active.stream()
-                        .anyMatch(lane -> lane.backlog.isCritical() && lane.backlog.overflow.takesOver(lane.backlog))) {
-            replaced.stream().filter(lane -> !lane.backlog.isIdle()).forEach(lane -> lane.backlog.abort());
-        }
-        active.forEach(lane -> lane.backlog.advance());
+        lanes().forEach(lane -> lane.backlog.advance());
     }
 
     /// Leaves `director` at once, and returns how many connections it had.
@@ -210,8 +249,7 @@ public final class SharedConnections {
 
     /// How many backlogs have messages that are not confirmed.
     public int inFlight() {
-        return (int) lanes().filter(lane -> lane.backlog.hasWaiting() || lane.backlog.hasSent())
-                .count();
+        return (int) lanes().filter(lane -> !lane.backlog.isEmpty()).count();
     }
 
     public void measure(BacklogGauge gauge) {
@@ -228,20 +266,28 @@ public final class SharedConnections {
     }
 
     private Stream<Lane> lanes() {
-        return Stream.concat(replaced.stream(), active.stream());
+        return Stream.of(replaced, active, List.copyOf(apart.values())).flatMap(List::stream);
     }
 
-    /// The backlog of the sources that were dealt to one Director.
+    /// The backlog of the sources that were dealt to one Director, or were set apart.
     private final class Lane implements BacklogOwner {
         private final SyslogBacklog backlog;
         private final @Nullable EndpointHealth home;
         private final long seed;
         private final int share;
+        private final @Nullable ApartKey key;
+        private final long createdNanos = callbacks.nowNanos();
+
+        /// Those that may have earlier messages of a source that was set apart.
+        private final List<Lane> earlier = new ArrayList<>(0);
+
+        private long disturbedNanos;
         private int roundBytes;
         private int lastRoundBytes;
         private long countedBytes;
 
-        Lane(@Nullable EndpointHealth home) {
+        Lane(@Nullable EndpointHealth home, @Nullable ApartKey key) {
+            this.key = key;
             this.home = home;
             this.seed = home == null
                     ? 0
@@ -264,7 +310,7 @@ public final class SharedConnections {
         void onEndOfRound() {
             lastRoundBytes = roundBytes;
             roundBytes = 0;
-            if (replaced.isEmpty()) {
+            if (replaced.isEmpty() || key != null) {
                 backlog.advance();
             } else {
                 advance();
@@ -276,7 +322,7 @@ public final class SharedConnections {
         boolean exceeds(int part) {
             onQueueChanged();
             int bytes = queueBytes() / part;
-            return newBytes >= bytes && countedBytes * active.size() >= bytes;
+            return newBytes >= bytes && countedBytes * (active.size() + apart.size()) >= bytes;
         }
 
         @Override
@@ -286,26 +332,51 @@ public final class SharedConnections {
         }
 
         @Override
-        public Pressure pressure() {
-            if (exceeds(CRITICAL_SHARE)) {
-                return Pressure.CRITICAL;
-            }
-            return exceeds(FULL_SHARE) ? Pressure.FULL : Pressure.NONE;
+        public boolean isCritical() {
+            return exceeds(CRITICAL_SHARE);
         }
 
         @Override
         public boolean followsAnother() {
-            return !mayUseActive() && active.contains(this);
+            if (!earlier.isEmpty()) {
+                earlier.removeIf(lane -> lane.backlog.earliestUnread(createdNanos + 1) - createdNanos > 0);
+                earlier.forEach(lane -> lane.backlog.requestConfirmation());
+            }
+            return !earlier.isEmpty() || !mayUseActive() && active.contains(this);
         }
 
         @Override
-        public boolean isShared() {
+        public boolean spoolEarlier() {
+            for (var lane : active.contains(this) ? replaced : earlier) {
+                if (hasEarlierWaiting(lane) && lane.spoolEarlier()) {
+                    lane.backlog.overflow.evict(lane.backlog);
+                    lane.onQueueChanged();
+                }
+                if (hasEarlierWaiting(lane)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean hasEarlierWaiting(Lane lane) {
+            return lane.backlog.hasWaiting() && lane.backlog.queue.next().arrivalNanos - createdNanos <= 0;
+        }
+
+        @Override
+        public boolean isAwaited() {
             return true;
         }
 
         @Override
-        public TimeoutClock clock() {
-            return clock;
+        public Feed feed() {
+            return Feed.DATAGRAMS;
+        }
+
+        @Override
+        public boolean setApart(IpAddress source) {
+            var own = laneOf(source, settings.spread() && key == null ? Math.max(0, active.indexOf(this)) : 0, true);
+            return key == null && !own.equals(this);
         }
 
         @Override

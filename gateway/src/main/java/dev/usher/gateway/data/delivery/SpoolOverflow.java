@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// in memory for a moment instead, or a Device that never pauses would never leave the spool. *Confined to one event
 /// loop.*
 public final class SpoolOverflow implements Overflow {
-    /// How long messages wait in memory: for the replay, for the first health checks, or for a Director that is slow.
-    private static final long WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+    /// How long messages wait in memory, whatever they wait for. With a periodic run and the spool's write, they are on
+    /// disk within half a second.
+    static final long WAIT_NANOS = Duration.ofMillis(300).toNanos();
 
     private final RouteQueue queues;
     private final @Nullable IpAddress source;
@@ -53,8 +54,8 @@ public final class SpoolOverflow implements Overflow {
     }
 
     @Override
-    public boolean takesOver(Backlog backlog) {
-        return backlog.hasWaiting() && isOverdue(backlog) && hasRoom(backlog);
+    public boolean protects(Backlog backlog) {
+        return hasRoom(backlog);
     }
 
     private static boolean isOverdue(Backlog backlog) {
@@ -79,7 +80,7 @@ public final class SpoolOverflow implements Overflow {
     }
 
     @Override
-    public void onConnecting() {
+    public void onSending() {
         turn.leave();
     }
 

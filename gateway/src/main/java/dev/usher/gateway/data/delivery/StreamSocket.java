@@ -12,15 +12,12 @@ public interface StreamSocket {
         /// @param cause `DIRECTOR_TIMEOUT` for silence
         void onConnectFailed(RejectionCause cause, String reason);
 
-        /// The Director has sent data, which is discarded.
-        void onData(int bytes);
-
         default void onWritable() {}
 
         /// The Director has half-closed the connection, or closed it in order.
         void onInputEnd();
 
-        /// @param cause `DIRECTOR_RESET`, unless the gateway is at fault
+        /// @param cause `DIRECTOR_RESET`, unless the gateway has ended the connection
         void onBroken(RejectionCause cause, String reason);
     }
 
@@ -41,22 +38,20 @@ public interface StreamSocket {
 
     boolean isWritable();
 
-    /// Sends `data`, and releases it.
+    /// Sends `data` with the next [#flush], and releases it.
     void write(ByteBuf data);
+
+    void flush();
+
+    /// For how long written bytes have waited for the kernel, which alone delivers them if the process is killed. To be
+    /// called with each periodic run.
+    long unsentNanos(long nowNanos);
+
+    /// Lets the kernel take all that was written, if it can. Nothing may be written afterwards.
+    void urge();
 
     /// Half-closes the connection after all that was written, and then calls `then`.
     void endOutput(Runnable then);
-
-    /// Whether both directions have ended in order, or the connection is closed.
-    boolean isFinished();
-
-    /// Whether the Director may still read after the end of its output, and [#probe] can find that out.
-    boolean canProbe();
-
-    /// Sends a byte that no program sees, after which [#delivery] is rejected if the Director has closed its socket.
-    ///
-    /// @return false if it cannot be sent yet
-    boolean probe();
 
     Delivery delivery();
 

@@ -3,69 +3,62 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.MessageQueue.History;
+import dev.usher.gateway.data.delivery.Transfer.Wish;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.HoldStatus;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers a sequence of messages in order, to one Director at a time, and keeps each until that has confirmed it.
+/// Delivers a sequence of messages in order, by one [Transfer] at a time, and keeps each until its receipt.
 ///
 /// ```
-///  no connection ── a message waits ──▶ writing ── window full, interval over, drain ──▶ confirming
-///        ▲                                 │                                                 │
-///        ├──── failed: what was written waits again, for another Director ◀──────────────────┤
-///        └──── closed: it is pending until the verdict, and then forgotten or sent again ◀───┘
+///  no transfer ── a message waits ──▶ under way
+///        ▲                                │
+///        ├──── failed: what was written waits again, for another Director
+///        └──── read: it is pending until the receipt, and then forgotten or sent again
 /// ```
 ///
 /// *Confined to one event loop.*
-final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
+final class SyslogBacklog implements Backlog {
 
-    /// So many windows may be among the [PendingCloses] before the next messages wait.
+    /// So many windows may be among the [PendingReceipts] before the next messages wait.
     private static final int PENDING_WINDOWS_MAX = 4;
 
     private static final int NEARLY_REPLAYED = 1 << 16;
 
     final MessageQueue queue;
     final Overflow overflow;
-
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
     private final MessageAccounting accounting;
     private final BacklogOwner owner;
-    private final Receipt receipt;
+    private final Receipt.Explicit receipt;
     private final FailedAttempts failures;
     private final ResendWindow window;
     private final MessageTrial trial;
     private final DirectorPatience patience;
-    private final PendingCloses closes = new PendingCloses();
+    private final CompanyChoice companies;
+    private final PendingReceipts pending = new PendingReceipts();
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
 
-    private @Nullable DirectorConnection connection;
+    private @Nullable Sending sending;
 
-    private Intake intake = Intake.OPEN;
-    private Stepping stepping = Stepping.IDLE;
+    /// Set while later messages are in the spool, and a Director has yet to read earlier ones.
+    private SpoolQueue.@Nullable Barrier barrier;
+
+    /// Whether no more messages will be added.
+    private boolean finishing;
 
     /// When a message was last written, or none was waiting.
     private long lastDeliveryNanos;
 
-    private enum Intake {
-        OPEN,
-        /// No more messages will be added, so they are confirmed as soon as all are written.
-        ENDED
-    }
-
-    /// Connecting and writing may report their results before they return.
-    private enum Stepping {
-        IDLE,
-        RUNNING,
-        RUN_AGAIN
-    }
+    /// @param slot makes the balancer count the backlog, and a drain wait for it
+    private record Sending(Transfer transfer, Company company, InFlightSlot slot) {}
 
     SyslogBacklog(
             SyslogSettings settings,
@@ -78,13 +71,14 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         this.accounting = accounting;
         this.owner = owner;
         this.overflow = overflow;
-        this.receipt = new Receipt.ByClose(settings.confirmTimeout());
+        this.receipt = Receipt.Explicit.of(settings);
         this.queue = new MessageQueue(callbacks, accounting, owner.origins());
         this.lastDeliveryNanos = callbacks.nowNanos();
         this.failures = new FailedAttempts(settings.confirmTimeout());
-        this.trial = new MessageTrial(queue, callbacks, settings.confirmInterval());
-        this.patience = new DirectorPatience(this, overflow, owner);
+        this.patience = new DirectorPatience(this, settings, callbacks, owner, failures);
         this.window = new ResendWindow(settings, callbacks, queue);
+        this.companies = new CompanyChoice(settings, callbacks, owner);
+        this.trial = new MessageTrial(queue, callbacks, owner, failures, companies, settings.confirmInterval());
     }
 
     @Nullable
@@ -92,338 +86,367 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
         return endpoint;
     }
 
-    /// Sends further messages to `target`, once the current Director has confirmed its own.
+    /// Sends further messages to `target`, once the current Director has read its own.
     void moveTo(EndpointHealth target) {
         endpoint = target;
         owner.onDirectorChosen(target.director());
     }
 
     void finish() {
-        intake = Intake.ENDED;
+        finishing = true;
     }
 
     boolean isFinishing() {
-        return intake == Intake.ENDED;
+        return finishing;
     }
 
     boolean isFinished() {
-        return isFinishing() && isIdle() && closes.isEmpty();
+        return finishing && isEmpty();
     }
 
-    /// Whether the connections of all its messages are closed, though verdicts may be pending.
+    boolean isEmpty() {
+        return isIdle() && pending.isEmpty();
+    }
+
+    /// Whether Directors seem to have read all its messages, though receipts may be pending.
     boolean isIdle() {
-        return connection == null && queue.waitingBytes() == 0;
+        return sending == null && !hasWaiting();
     }
 
     /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
     boolean letsOthersPass() {
-        return connection == null && queue.hasOnlyLastAttempts();
+        return sending == null && queue.hasOnlyLastAttempts();
     }
 
-    /// Whether it has a connection, or waits for the verdict on one.
-    boolean hasSent() {
-        return connection != null || !closes.isEmpty();
+    /// The Director that has yet to read its messages; else null.
+    @Nullable
+    EndpointHealth reader() {
+        return sending == null ? null : sending.transfer.endpoint();
+    }
+
+    /// Whether it has a connection to itself, or its next batch needs one.
+    boolean isAlone() {
+        return sending == null
+                ? hasWaiting() && companies.next(queue, callbacks.nowNanos()).isAlone()
+                : sending.company.isAlone();
     }
 
     /// Whether its Director keeps up, so that it could finish in a moment.
     boolean isCalm() {
         return !hasWaiting()
-                && (connection == null || connection.isWritable() && directors().isSelectable(connection.endpoint()));
+                && (sending == null
+                        || sending.transfer.stalledNanos() == 0
+                                && directors().isSelectable(sending.transfer.endpoint()));
     }
 
-    long pendingBytes() {
-        return closes.bytes();
+    /// For how long messages have waited for the Director that has its transfer.
+    long lagNanos() {
+        return sending != null && hasWaiting() ? Math.min(ageNanos(), sending.transfer.openNanos()) : 0;
+    }
+
+    long heldBytes() {
+        return queue.waitingBytes() + queue.unconfirmedBytes() + pending.bytes();
     }
 
     /// The earlier of `nanos` and the arrival of each message that it may still have to send.
     long earliestArrival(long nanos) {
-        return closes.earliestArrival(queue.earliestArrival(nanos));
+        return pending.earliestArrival(queue.earliestArrival(nanos));
+    }
+
+    /// The same for the messages that later ones must not overtake.
+    long earliestUnread(long nanos) {
+        return letsOthersPass() ? nanos : queue.earliestArrival(nanos);
     }
 
     @Override
     public long blockedNanos() {
-        return !hasWaiting() || connection != null && connection.hasWritten()
-                ? 0
-                : callbacks.nowNanos() - lastDeliveryNanos;
+        return !hasWaiting() || hasWritten() ? 0 : callbacks.nowNanos() - lastDeliveryNanos;
+    }
+
+    boolean hasWritten() {
+        return sending != null && !window.isEmpty();
+    }
+
+    void requestConfirmation() {
+        if (sending != null && hasWritten()) {
+            sending.transfer.wish(Wish.SOON);
+        }
     }
 
     void runPeriodicTasks(long nowNanos) {
-        closes.all().forEach(entry -> callbacks.checkHold(entry.endpoint()));
-        settleCloses();
-        if (queue.waitingBytes() == 0) {
-            lastDeliveryNanos = nowNanos;
+
+        pending.all().forEach(entry -> entry.transfer().check(nowNanos));
+        lastDeliveryNanos = hasWaiting() ? lastDeliveryNanos : nowNanos;
+        if (sending != null) {
+            sending.transfer.check(nowNanos);
+            patience.watch(sending.transfer);
         }
-        var current = connection;
-        if (current != null) {
-            current.checkHold(nowNanos);
-        }
-        if (current != null && current.waitsForDirector() && current.idleNanos(nowNanos) >= failures.timeoutNanos()) {
-            failures.onTimeout();
-            current.abort(true);
-            callbacks.onDirectorStalled(current.endpoint());
-            failOver(current.endpoint(), "it did not read its messages within messages.confirm_timeout");
-        } else if (current != null && settings.resend() && patience.hangs(current, nowNanos)) {
-            current.abort(true);
-            current.endpoint().hold().onHung();
-            failOver(current.endpoint(), "it hung");
-        } else {
-            advance();
-        }
+        advance();
         if (hasWaiting()) {
             overflow.expire(this);
         }
     }
 
-    /// With `resend: off`, ends a connection that its Director keeps open after the last message.
-    void closeIfLeftOpen(long nowNanos) {
-        if (connection != null && !settings.resend() && connection.staysOpen(nowNanos)) {
-            connection.closeInPlaceOfDirector(nowNanos);
-        }
-    }
-
     /// Leaves `director` at once; returns whether there was a connection to it.
     boolean cut(DirectorRuntimeState director, RejectionCause cause) {
-        var current = connection;
-        boolean connected =
-                current != null && director.equals(current.endpoint().director());
-        var pending = closes.take(entry -> entry.endpoint().director().equals(director));
-        if (current != null && connected) {
-            current.abort(cause.directorFailed());
-            putBack(
-                    current.endpoint(),
+        collectResults();
+        boolean connected = sending != null && director.equals(sending.slot.director());
+        if (connected) {
+            leave(
+                    cause.directorFailed(),
                     cause.directorFailed()
                             ? "its health checks failed"
                             : "it did not confirm before the end of its drain");
         }
-        PendingCloses.resend(pending, queue);
+        PendingReceipts.resend(pending.take(entry -> entry.endpoint().director().equals(director)), queue);
         advance();
         return connected;
     }
 
     /// Leaves all that is not confirmed to the overflow.
     void abort() {
-        if (connection != null) {
-            connection.abort(false);
-            connection = null;
-        }
-        queue.resend(queue.takeUnconfirmed());
-        PendingCloses.resend(closes.take(_ -> true), queue);
+        endSending(false);
+        PendingReceipts.resend(pending.take(_ -> true), queue);
         finish();
         overflow.rescue(this);
         overflow.release(this);
+        liftBarrier();
     }
 
-    /// Does whatever can be done now: connects, writes, or asks for a confirmation.
+    /// Does whatever can be done now: takes receipts, writes, and leaves the rest to the overflow.
     void advance() {
-        if (stepping != Stepping.IDLE) {
-            stepping = Stepping.RUN_AGAIN;
-            return;
+        long nowNanos = callbacks.nowNanos();
+        collectResults();
+        if (endpoint != null && !directors().isSelectable(endpoint)) {
+            endpoint = null;
         }
-        try {
-            do {
-                stepping = Stepping.RUNNING;
-                step(callbacks.nowNanos());
-            } while (stepping == Stepping.RUN_AGAIN);
-        } finally {
-            stepping = Stepping.IDLE;
+        if (sending != null) {
+            send(sending, nowNanos);
+        }
+        if (sending == null && hasWaiting()) {
+            begin(nowNanos);
+        }
+        if (hasWaiting() && isHeldUp(nowNanos) && owner.spoolEarlier()) {
+            overflow.onHeldUp(this);
+        }
+        if (barrier != null && !hasWritten() && queue.nextHistory() == History.NEW) {
+            liftBarrier();
         }
         owner.onQueueChanged();
     }
 
-    private void step(long nowNanos) {
-        if (endpoint != null && !callbacks.directors().isSelectable(endpoint)) {
-            endpoint = null;
-        }
-        var current = connection;
-        if (current == null) {
-            connect(nowNanos);
-        } else if (patience.isTooSlow(queue, nowNanos)) {
-            current.abort(false);
-            failOver(current.endpoint(), "it was too slow, so its messages were spooled");
-        } else if (current.isOpen()) {
-            boolean leaving =
-                    !current.endpoint().equals(endpoint) || current.hasOutdatedAddress() || patience.overflowWaits();
-            if (!leaving) {
-                write(current, nowNanos);
-            }
-            boolean due = leaving || window.isConfirmationDue(isFinishing(), current.ageNanos(nowNanos), nowNanos);
-            // A busy Device does not wait for the answer. With `resend: off` the Director may never give one.
-            if (current.isOpen() && settings.resend() && (due || window.isHalfFull())) {
-                current.question(nowNanos);
-            }
-            if (current.isOpen() && due) {
-                current.requestConfirmation(window.history() == History.NEW && window.isFull(), nowNanos);
-            }
-        }
+    private boolean isHeldUp(long nowNanos) {
+        boolean passed = barrier != null && queue.nextHistory() == History.NEW;
+        return passed
+                || ageNanos() >= SpoolOverflow.WAIT_NANOS
+                || isCritical()
+                || !hasWritten() && !awaitsPending(nowNanos) && (isBehind() || !receipt.hasDirector(directors()));
     }
 
-    private void connect(long nowNanos) {
-        // If the Director has died, its pending closes are refuted in a moment, and their messages must go first.
-        if (!hasWaiting()
-                || owner.followsAnother()
-                || !closes.isEmpty() && failures.isRecent(nowNanos) && !isCritical()) {
-            return;
-        }
-        boolean stuck =
-                (patience.overflowWaits() || failures.areRepeated() || isCritical()) && overflow.takesOver(this);
-        patience.onConnectionEnded();
-        if (stuck || overflow.isBehind(this) || !receipt.hasDirector(directors())) {
-            overflow.onHeldUp(this);
-        }
-        if (stuck
-                || !hasWaiting()
-                || overflow.isBehind(this)
-                || closes.bytes() >= PENDING_WINDOWS_MAX * window.fullBytes()
+    /// If the Director has died, its pending receipts fail in a moment, and their messages must go first.
+    private boolean awaitsPending(long nowNanos) {
+        return !pending.isEmpty() && failures.isRecent(nowNanos) && !isCritical();
+    }
+
+    /// Whether the spool has earlier messages than the next batch.
+    private boolean isBehind() {
+        return barrier == null ? !hasWritten() && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
+    }
+
+    private void begin(long nowNanos) {
+        long pendingMax = callbacks.isMemoryExhausted() ? 1 : PENDING_WINDOWS_MAX * window.fullBytes();
+        if (owner.followsAnother()
+                || awaitsPending(nowNanos)
+                || isBehind()
+                || pending.bytes() >= pendingMax
                 || failures.delayNext(nowNanos)) {
             return;
         }
-        var target = chooseTarget();
-        if (target != null && maySend(target, nowNanos)) {
-            var opening = new DirectorConnection(target, callbacks, owner.clock(), this);
-            connection = opening;
-            overflow.onConnecting();
-            window.open();
-            opening.open();
-        }
-    }
-
-    private @Nullable EndpointHealth chooseTarget() {
-        var target = endpoint == null ? callbacks.directors().pick(failures.directors) : endpoint;
-        target = target == null ? null : trial.target(target);
+        var usual = endpoint == null ? directors().pick(failures.directors) : endpoint;
+        var target = usual == null ? null : trial.target(usual);
         if (target != null && !target.equals(endpoint)) {
             moveTo(target);
         }
-        return target;
+        if (target == null || !maySend(target, nowNanos)) {
+            return;
+        }
+        var company = companies.next(queue, nowNanos);
+        if (!company.isAlone() || callbacks.tryTakeFile()) {
+            window.open();
+            sending = new Sending(
+                    receipt.begin(target, company, callbacks, this::advance),
+                    company,
+                    InFlightSlot.acquireIdle(target));
+            send(sending, nowNanos);
+        }
     }
 
     private boolean maySend(EndpointHealth target, long nowNanos) {
-        if (trial.awaitsOthers(target) && !(closes.isEmpty() && trial.makeWay(nowNanos))) {
+        if (trial.awaitsOthers(target) && !(pending.isEmpty() && trial.makeWay(nowNanos))) {
             return false;
         }
-        callbacks.checkHold(target);
+        receipt.prepare(target, callbacks);
         return overflow.mayUse(this, target) && (queue.nextHistory() != History.SUSPECT || receipt.isGivenBy(target));
     }
 
-    private void write(DirectorConnection current, long nowNanos) {
-        if (!failures.mayWrite(current.idleNanos(nowNanos))) {
-            return;
-        }
-        while (current.isWritable() && !owner.followsAnother() && window.takesNext()) {
-            current.endpoint().director().countMessages(queue.nextNewMessages());
-            var messages =
-                    queue.takeNext(window.history() == History.SUSPECT && trial.hasTakenOthers(current.endpoint()));
-            if (!settings.resend()) {
-                queue.releaseWritten(messages.readableBytes(), settings.windowBytes());
+    private void send(Sending current, long nowNanos) {
+        boolean stays = current.transfer.endpoint().equals(endpoint) && write(current, nowNanos);
+        boolean done = !hasWaiting() && (finishing || owner.rests());
+        if (window.isEmpty()) {
+            if (!stays || done) {
+                endSending(false);
             }
-            lastDeliveryNanos = nowNanos;
-            current.write(messages, nowNanos);
-        }
-    }
-
-    @Override
-    public void onReady() {
-        advance();
-    }
-
-    @Override
-    public void onClosed(InFlightSlot slot, HoldStatus.Close close) {
-        var closed = Objects.requireNonNull(connection);
-        connection = null;
-        lastDeliveryNanos = callbacks.nowNanos();
-        failures.onClosed(closed.idleNanos(lastDeliveryNanos));
-        if (closed.endedFirst() || closed.wasLeftOpen()) {
-            // It cannot say when it has read the rest. The messages are not sent again, but counted if it goes away.
-            long messages = queue.forget(queue.takeUnconfirmed());
-            callbacks.unreadMessages().addUntilReading(closed.endpoint(), accounting, messages, receipt);
-            if (closed.wasLeftOpen()) {
-                callbacks.unreadMessages().onReading(closed.endpoint(), accounting);
-            }
-            failures.clear();
-            slot.release(false);
-        } else if (closed.hasWritten()) {
-            closes.add(new PendingCloses.Entry(slot, close, queue.takeUnconfirmed()));
+        } else if (window.isFull() && hasWaiting()) {
+            current.transfer.wish(queue.isLastAttempt() ? Wish.SOON : Wish.AT_ONCE);
+        } else if (!stays
+                || window.isFull()
+                || barrier != null && !hasWaiting()
+                || done && isAwaited()
+                || window.isConfirmationDue(current.company.isAlone(), nowNanos)) {
+            current.transfer.wish(Wish.SOON);
         } else {
-            slot.release(false);
+            current.transfer.wish(done ? Wish.DONE : Wish.IN_TIME);
         }
-        settleCloses();
-        owner.onClosed();
-        advance();
     }
 
-    private void settleCloses() {
-        if (closes.isEmpty()) {
+    /// Whether its end must not wait for other backlogs on its connection.
+    private boolean isAwaited() {
+        return isClosing() || !settings.resend() || owner.isAwaited();
+    }
+
+    /// Returns false if the next batch needs another transfer.
+    private boolean write(Sending current, long nowNanos) {
+        var target = current.transfer.endpoint();
+        while (hasWaiting() && !window.isFull()) {
+            if (!window.fitsNext() || !current.company.admits(companies.next(queue, nowNanos))) {
+                return false;
+            }
+            if (owner.followsAnother() || isBehind()) {
+                return window.isEmpty();
+            }
+            var batch = queue.next();
+            if (!failures.mayWrite(current.transfer) || !current.transfer.offer(batch, companies.hasBroken(batch))) {
+                break;
+            }
+            overflow.onSending();
+            target.director().countMessages(batch.written ? 0 : batch.messages);
+            window.onWritten(nowNanos);
+            companies.onWritten(batch);
+            queue.onWritten(batch.isSuspect() && trial.hasTakenOthers(target));
+            if (!settings.resend()) {
+                queue.releaseWritten(batch.bytes.readableBytes(), settings.windowBytes());
+            }
+            lastDeliveryNanos = nowNanos;
+        }
+        return true;
+    }
+
+    private void collectResults() {
+        var current = sending;
+        var state = current == null ? Transfer.State.UNDER_WAY : current.transfer.state();
+        if (current != null && state == Transfer.State.FAILED) {
+            var failure = current.transfer.failure();
+            var written = queue.takeUnconfirmed();
+            trial.onFailed(current.transfer, written);
+            queue.resend(written);
+            leave(failure.cause().directorFailed(), failure.reason());
+        } else if (current != null && state != Transfer.State.UNDER_WAY) {
+            onRead(current, state);
+        }
+        if (!pending.isEmpty()) {
+            settlePending();
+        }
+    }
+
+    private void onRead(Sending read, Transfer.State state) {
+        lastDeliveryNanos = callbacks.nowNanos();
+        failures.onClosed(read.transfer.stalledNanos());
+        if (state == Transfer.State.UNANSWERED) {
+            long messages = queue.forget(queue.takeUnconfirmed());
+            callbacks.unreadMessages().add(read.transfer.endpoint(), accounting, messages, receipt);
+            failures.clear();
+        } else if (hasWritten()) {
+            pending.add(
+                    new PendingReceipts.Entry(read.slot, read.transfer, lastDeliveryNanos, queue.takeUnconfirmed()));
+            forgetSending(read);
+        }
+        endSending(false);
+        owner.onClosed();
+    }
+
+    private void settlePending() {
+        for (var confirmed : pending.takeConfirmed(Math.min(window.fullBytes(), owner.pendingBytesMax()), receipt)) {
+            failures.clear();
+            companies.onConfirmed();
+            confirmed.confirm(queue);
+        }
+        var failed = pending.takeFailed();
+        if (failed.isEmpty()) {
             return;
         }
-        for (var confirmed : closes.takeConfirmed(Math.min(window.fullBytes(), owner.connectionBytesMax()))) {
-            failures.clear();
-            confirmed.confirm(queue);
-            callbacks.unreadMessages().onReading(confirmed.endpoint(), accounting);
+        var first = failed.getFirst();
+        if (sending == null || first.endpoint().equals(reader())) {
+            endSending(false);
+            avoid(first.endpoint(), first.transfer().failure().reason());
         }
-        var refuted = closes.take(entry -> entry.verdict() == HoldStatus.Verdict.REFUTED);
-        if (!refuted.isEmpty()) {
-            onRefuted(refuted);
+        for (var entry : failed) {
+            if (entry.hasFailed()) {
+                entry.slot().release(true);
+                trial.onFailed(entry.transfer(), entry.batches());
+            }
+        }
+        PendingReceipts.resend(failed, queue);
+    }
+
+    /// Lets what was written to the current Director wait for another.
+    void leave(boolean directorFailed, String reason) {
+        var lost = Objects.requireNonNull(reader());
+        lastDeliveryNanos = hasWritten() ? callbacks.nowNanos() : lastDeliveryNanos;
+        endSending(directorFailed);
+        avoid(lost, reason);
+    }
+
+    private void avoid(EndpointHealth lost, String reason) {
+        endpoint = lost.equals(endpoint) ? null : endpoint;
+        failures.add(lost.director(), callbacks.nowNanos());
+        owner.onDirectorFailed(lost.director(), reason);
+    }
+
+    private void endSending(boolean directorFailed) {
+        if (sending != null) {
+            sending.transfer.leave();
+            sending.slot.release(directorFailed);
+            forgetSending(sending);
+            queue.resend(queue.takeUnconfirmed());
         }
     }
 
-    private void onRefuted(List<PendingCloses.Entry> refuted) {
-        var failed = refuted.getLast().endpoint();
-        var reason = "it closed the connection as a proxy without its collector does";
-        var later = List.<PendingCloses.Entry>of();
-        if (connection == null || connection.endpoint().equals(failed)) {
-            // What was written since would overtake the refuted messages.
-            later = closes.take(entry -> entry.endpoint().equals(failed));
-            if (connection != null) {
-                connection.abort(false);
-            }
-            putBack(failed, reason);
+    private void forgetSending(Sending ended) {
+        sending = null;
+        if (ended.company.isAlone()) {
+            callbacks.releaseFile();
         }
-        PendingCloses.resend(later, queue);
-        for (var entry : refuted) {
-            entry.slot().release(true);
-            // Messages that crash a collector behind a proxy end the empty connection too.
-            if (!entry.endpoint().hold().holds()) {
-                recordBrokenConnection(entry.endpoint(), entry.batches());
-            }
+    }
+
+    private void liftBarrier() {
+        if (barrier != null) {
+            barrier.lift();
+            barrier = null;
         }
-        PendingCloses.resend(refuted, queue);
     }
 
     @Override
-    public void onFailed(RejectionCause cause, String reason) {
-        var failed = Objects.requireNonNull(connection).endpoint();
-        if (cause == RejectionCause.DIRECTOR_RESET) {
-            var written = queue.takeUnconfirmed();
-            recordBrokenConnection(failed, written);
-            queue.resend(written);
+    public void spoolFirst(SpoolQueue spool) {
+        if (barrier == null && sending != null && hasWritten()) {
+            barrier = spool.new Barrier();
+            sending.transfer.urge();
         }
-        failOver(failed, reason);
-    }
-
-    private void recordBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
-        failures.onBroken();
-        if (failures.areRepeated()) {
-            callbacks.onConnectionsRejected(failed);
-        }
-        callbacks.unreadMessages().onFailed(failed);
-        trial.onBrokenConnection(failed, written);
-    }
-
-    private void failOver(EndpointHealth lost, String reason) {
-        putBack(lost, reason);
-        advance();
-    }
-
-    /// Leaves `lost`, and lets what was written to the connection wait for another Director.
-    private void putBack(EndpointHealth lost, String reason) {
-        long nowNanos = callbacks.nowNanos();
-        if (connection != null && connection.hasWritten()) {
-            lastDeliveryNanos = nowNanos;
-        }
-        connection = null;
-        endpoint = lost.equals(endpoint) ? null : endpoint;
-        failures.add(lost.director(), nowNanos);
-        queue.resend(queue.takeUnconfirmed());
-        owner.onDirectorFailed(lost.director(), reason);
+        queue.spoolFirst((batch, release) -> {
+            if (barrier != null) {
+                barrier.add(batch.origin().source());
+            }
+            spool.append(batch, List.of(), release);
+        });
     }
 
     @Override
@@ -432,7 +455,7 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
     }
 
     @Override
-    public Receipt receipt() {
+    public Receipt.Explicit receipt() {
         return receipt;
     }
 
@@ -443,28 +466,23 @@ final class SyslogBacklog implements Backlog, DirectorConnection.Owner {
 
     @Override
     public long ageNanos() {
-        return callbacks.nowNanos() - queue.firstArrivalNanos();
+        return callbacks.nowNanos() - (overflow.protects(this) ? queue.next().waitingNanos : queue.next().arrivalNanos);
     }
 
     @Override
     public boolean isCritical() {
-        return owner.pressure() == BacklogOwner.Pressure.CRITICAL;
+        return owner.isCritical();
     }
 
     /// After the end of a Device's connection, its next one could overtake what waits.
     @Override
     public boolean canWait(long messagesAhead) {
-        return !isFinishing() && messagesAhead <= NEARLY_REPLAYED;
+        return !finishing && barrier == null && messagesAhead <= NEARLY_REPLAYED;
     }
 
     @Override
     public boolean isClosing() {
         return owner.isClosing();
-    }
-
-    @Override
-    public void spoolFirst(SpoolQueue spool) {
-        queue.spoolFirst(spool);
     }
 
     @Override

@@ -87,6 +87,11 @@ public final class SyslogBacklogs {
         return all.stream().allMatch(SyslogBacklog::isIdle);
     }
 
+    /// Whether nothing waits, and no connection to a Director is open for these backlogs alone.
+    public boolean isWritten() {
+        return all.stream().noneMatch(backlog -> backlog.hasWaiting() || backlog.isAlone());
+    }
+
     public void advance() {
         for (int i = 0; i < all.size() && !aborted; i++) {
             all.get(i).advance();

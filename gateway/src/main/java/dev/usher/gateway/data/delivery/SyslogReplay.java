@@ -2,7 +2,6 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
-import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -13,52 +12,52 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.state.MessageLedger.Place;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Replays a queue by TCP: it deals some megabytes out to [SyslogBacklog]s, and reads on when Directors have closed all
-/// their connections.
+/// Replays a queue by TCP. Each source gets a [SyslogBacklog], as when it sent, and the spool is read on for as long as
+/// those have room.
 ///
-/// Devices share one connection to each Director, unless the connection has to show their address or a line
-/// could be misread. Then the connections of one source follow each other, as they did when it sent.
-/// *Confined to one event loop.*
+/// A source has several backlogs if its framing changes, if a connection has to show its port, or if a line could be
+/// misread. They follow each other. *Confined to one event loop.*
 public final class SyslogReplay extends Replay {
+
+    /// For the backlogs that share no connection.
     private static final int CONNECTIONS_MAX = 64;
-    private static final int ROUND_SENDERS_MAX = 4096;
-    private static final int ROUND_CHUNKS_MAX = 128;
-    private static final int PENDING_ROUNDS_MAX = 4096;
 
-    /// What backlogs may hold for pending verdicts, in rounds of the full size.
-    private static final int PENDING_FULL_ROUNDS_MAX = 3;
+    private static final int SENDERS_MAX = 16_384;
+    private static final int ROUNDS_MAX = 4096;
 
-    private static final int SOURCES_MAX = 16_384;
+    /// What may wait, and what may be in memory at all, in units of [Environment#roundBytes].
+    private static final int WAITING_MAX = 2;
+
+    private static final int HELD_MAX = 8;
+
+    /// Times of arrival are exact to within this.
+    private static final int ROUNDING_MILLIS = 5;
 
     private final Environment environment;
     private final SyslogSettings settings;
     private final boolean mayShareConnections;
     private final Framing framing;
-    private final TimeoutClock clock;
-    private final Map<SenderKey, Sender> senders = new LinkedHashMap<>();
+    private final ReplayBalance balance = new ReplayBalance();
+    private final Map<Source, Line> lines = new LinkedHashMap<>();
+    private final Set<Sender> senders = new LinkedHashSet<>();
 
-    /// The senders of this round that are not done. Those of one entry run one after the other. Shared
-    /// connections come first, as they have the earlier messages of the other sources.
-    private final SequencedMap<Object, SequencedSet<Sender>> round = new LinkedHashMap<>();
-
-    /// It changes only between rounds, so that no source is sent to two Directors at once.
+    /// Where each source was last sent, so that it stays with its Director between two backlogs.
     private final Map<Source, EndpointHealth> endpoints = new HashMap<>();
 
-    /// So many further chunks share no connections, as a message among them breaks Directors.
-    private int isolatedChunks;
-
-    private long roundBytes;
+    private long waitingBytes;
+    private long heldBytes;
+    private boolean resting;
+    private boolean stepDue;
 
     /// What a replay needs of the gateway.
     public interface Environment {
@@ -81,73 +80,90 @@ public final class SyslogReplay extends Replay {
         boolean mayLookCounted(SpoolBatch batch);
     }
 
-    private record Source(DirectorSelector directors, IpAddress address) {}
-
-    /// @param origin null for a shared connection
-    private record SenderKey(
+    /// @param dealtTo null without `spread`
+    private record Source(
             DirectorSelector directors,
-            EndpointHealth endpoint,
-            Kind kind,
-            @Nullable SpoolOrigin origin) {}
+            IpAddress address,
+            @Nullable EndpointHealth dealtTo) {}
+
+    /// @param origin null for all connections of the source
+    /// @param overtaken for messages that a hung Director had, and that entered the spool after later ones
+    private record SenderKey(Kind kind, @Nullable SpoolOrigin origin, boolean overtaken) {}
+
+    /// The senders of one source, in their order, and those of them that may get more messages.
+    ///
+    /// @param firstMillis when the batch arrived that the spool had first
+    private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
+
+        boolean isOvertaken(SpoolBatch batch) {
+            boolean continues = !senders.isEmpty() && senders.getFirst().key.overtaken;
+            return batch.sentBefore()
+                    && batch.arrivalMillis() < firstMillis + (continues ? ROUNDING_MILLIS : -ROUNDING_MILLIS);
+        }
+
+        void add(Sender sender) {
+            var key = sender.key;
+            // Later messages of the source's other connections must follow it.
+            open.remove(new SenderKey(key.kind, null, key.overtaken));
+            open.put(key, sender);
+            senders.add(
+                    key.overtaken
+                            ? (int) senders.stream()
+                                    .takeWhile(each -> each.key.overtaken)
+                                    .count()
+                            : senders.size(),
+                    sender);
+        }
+    }
 
     public SyslogReplay(SpoolReader reader, ListenerProtocol listener, Framing framing, Environment environment) {
         super(reader, environment.ticker());
         this.environment = environment;
         this.settings = Objects.requireNonNull(listener.syslog());
-        this.mayShareConnections = listener.sourceAddress() == SourceAddressMode.NONE
-                || listener.sourceAddress() == SourceAddressMode.SYSLOG_HEADER;
+        this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
         this.framing = framing;
-        this.clock = new TimeoutClock(ticker.nanos());
     }
 
     @Override
     void runPeriodicTasks() {
         long nowNanos = ticker.nanos();
-        clock.tick(nowNanos);
-        if (senders.values().stream().anyMatch(sender -> sender.mixed && sender.backlog.queue.isLastAttempt())) {
-            isolatedChunks = unsettledChunks();
+        if (senders.stream().anyMatch(sender -> !sender.source.directors.equals(reader.route(sender.origin)))) {
             rewind();
-        } else if (senders.values().stream()
-                .anyMatch(sender -> !sender.directors.equals(reader.route(sender.origin)))) {
-            rewind();
-        } else {
-            started().forEach(backlog -> {
-                // The next round waits for the close, which a Director may never send with `resend: off`.
-                backlog.closeIfLeftOpen(nowNanos);
-                backlog.runPeriodicTasks(nowNanos);
-            });
+            return;
         }
-    }
-
-    private Stream<SyslogBacklog> started() {
-        return senders.values().stream().filter(sender -> sender.started).map(sender -> sender.backlog);
+        balance.relieve(
+                senders.stream()
+                        .filter(sender -> sender.inTurn)
+                        .map(sender -> sender.backlog)
+                        .toList(),
+                !hasRoom() && settings.resend(),
+                nowNanos);
+        senders.forEach(sender -> sender.backlog.runPeriodicTasks(nowNanos));
     }
 
     @Override
     boolean prepare() {
-        if (roundBytes == 0) {
-            boolean tooMany = endpoints.size() > SOURCES_MAX;
-            endpoints
-                    .entrySet()
-                    .removeIf(each -> tooMany || !each.getKey().directors.isSelectable(each.getValue()));
+        if (endpoints.size() > 2 * SENDERS_MAX) {
+            endpoints.keySet().retainAll(lines.keySet());
         }
         return true;
     }
 
     @Override
     boolean readOn() {
-        return !reader.isReading()
-                && !(hasRoom() && reader.read(1))
-                && (roundBytes > 0 || reader.chunks() > 0 && reader.peek() == null);
+        boolean reading = hasRoom() && reader.read(1) || reader.isReading();
+        resting = !reading && (hasRoom() || !mayHoldMore());
+        return true;
     }
 
     private boolean hasRoom() {
-        return roundBytes < environment.roundBytes()
-                && reader.chunks() < ROUND_CHUNKS_MAX
-                && senders.size() < ROUND_SENDERS_MAX
-                && sentRounds() < PENDING_ROUNDS_MAX
-                && backlogs().mapToLong(SyslogBacklog::pendingBytes).sum()
-                        < PENDING_FULL_ROUNDS_MAX * environment.roundBytes();
+        return waitingBytes < WAITING_MAX * environment.roundBytes() && mayHoldMore();
+    }
+
+    private boolean mayHoldMore() {
+        return heldBytes < HELD_MAX * environment.roundBytes()
+                && senders.size() < SENDERS_MAX
+                && sentRounds() < ROUNDS_MAX;
     }
 
     @Override
@@ -156,140 +172,194 @@ public final class SyslogReplay extends Replay {
             return true;
         }
         var origin = batch.origin();
-        var endpoint = endpointOf(new Source(directors, origin.source()));
-        if (endpoint == null) {
-            return false;
+        var source = new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
+        var line = lines.computeIfAbsent(
+                source, _ -> new Line(new ArrayList<>(1), new HashMap<>(2), batch.arrivalMillis()));
+        var own = new SenderKey(batch.kind(), origin, line.isOvertaken(batch));
+        boolean alone = !mayShareConnections || line.open.containsKey(own) || framing.mayLookCounted(batch);
+        var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
+        var sender = line.open.get(key);
+        if (sender == null) {
+            sender = new Sender(source, key, origin);
+            line.add(sender);
+            senders.add(sender);
         }
-        boolean sharesConnections = mayShareConnections
-                && isolatedChunks == 0
-                && !round.containsKey(origin.source())
-                && !framing.mayLookCounted(batch);
-        var key = new SenderKey(directors, endpoint, batch.kind(), sharesConnections ? null : origin);
-        var sender = senders.computeIfAbsent(key, _ -> new Sender(key, origin));
-        if (sharesConnections && !round.containsKey(endpoint)) {
-            round.putFirst(endpoint, new LinkedHashSet<>());
-        }
-        round.computeIfAbsent(sharesConnections ? endpoint : origin.source(), _ -> new LinkedHashSet<>())
-                .add(sender);
         var queue = sender.backlog.queue;
-        long before = queue.waitingBytes();
-        framing.write(batch, queue, (int) before / 4);
-        roundBytes += Math.max(1, queue.waitingBytes() - before);
-        sender.started = false;
-        sender.mixed |= !origin.source().equals(sender.origin.source());
+        framing.write(batch, queue, (int) queue.waitingBytes() / 4);
+        sender.fed = true;
+        sender.recount();
         return true;
     }
 
-    private @Nullable EndpointHealth endpointOf(Source source) {
-        return settings.spread()
-                ? source.directors.pick(Set.of())
-                : endpoints.computeIfAbsent(source, _ -> source.directors.pickFor(source.address));
-    }
-
-    /// Starts the senders whose turn it is.
+    /// Lets the senders go on whose turn it is. None begins while the spool may be about to bring earlier messages.
     @Override
     boolean send() {
-        int running = 0;
-        boolean sharing = false;
-        for (var lines = round.entrySet().iterator(); lines.hasNext() && running < CONNECTIONS_MAX; ) {
-            var entry = lines.next();
-            boolean shared = entry.getKey() instanceof EndpointHealth;
-            if (sharing && !shared) {
-                break;
-            }
-            var line = entry.getValue();
-            while (!line.isEmpty() && line.getFirst().backlog.letsOthersPass()) {
-                line.removeFirst();
-            }
-            if (line.isEmpty()) {
-                lines.remove();
-            } else {
-                line.getFirst().start();
-                running++;
-                sharing = shared;
+        boolean blocked = reader.isBlocked();
+        long alone = senders.stream()
+                .filter(sender -> sender.backlog.reader() != null && sender.backlog.isAlone())
+                .count();
+        for (var line : lines.values()) {
+            boolean first = true;
+            for (var sender : line.senders) {
+                var backlog = sender.backlog;
+                boolean connects = first && backlog.reader() == null && backlog.isAlone();
+                boolean inTurn = first
+                        && !blocked
+                        && (sender.inTurn || !reader.isReading())
+                        && !reader.queue.hasBarrier(sender.source.address)
+                        && (!connects || alone++ < CONNECTIONS_MAX);
+                sender.update(inTurn, resting || alone >= CONNECTIONS_MAX, !sender.equals(line.senders.getLast()));
+                first &= backlog.letsOthersPass();
             }
         }
-        if (running == 0) {
-            isolatedChunks = Math.max(0, isolatedChunks - reader.chunks());
-            roundBytes = 0;
+        return true;
+    }
+
+    @Override
+    long earliestUnread(long nanos) {
+        long earliestNanos = nanos;
+        for (var sender : senders) {
+            earliestNanos = sender.backlog.earliestUnread(earliestNanos);
         }
-        return running == 0;
+        return earliestNanos;
     }
 
     @Override
     long earliestUnsettled(long nanos) {
-        backlogs().filter(SyslogBacklog::isFinished).forEach(SyslogBacklog::abort);
-        senders.values().removeIf(sender -> sender.backlog.isFinished());
+        if (senders.removeIf(sender -> sender.backlog.isEmpty())) {
+            lines.values().removeIf(line -> {
+                line.senders.retainAll(senders);
+                line.open.values().retainAll(senders);
+                return line.senders.isEmpty();
+            });
+        }
         long earliestNanos = nanos;
-        for (var sender : senders.values()) {
+        for (var sender : senders) {
             earliestNanos = sender.backlog.earliestArrival(earliestNanos);
         }
         return earliestNanos;
     }
 
-    private Stream<SyslogBacklog> backlogs() {
-        return senders.values().stream().map(sender -> sender.backlog);
-    }
-
     @Override
     void cut(DirectorRuntimeState director, RejectionCause cause) {
-        started().forEach(backlog -> backlog.cut(director, cause));
+        senders.forEach(sender -> sender.backlog.cut(director, cause));
     }
 
     @Override
     void clear() {
-        backlogs().forEach(SyslogBacklog::abort);
+        senders.forEach(sender -> sender.backlog.abort());
+        senders.forEach(Sender::recount);
         senders.clear();
-        round.clear();
-        roundBytes = 0;
+        lines.clear();
     }
 
-    /// A backlog, for as long as it has messages or waits for their verdict.
+    private void stepLater() {
+        if (!stepDue) {
+            stepDue = true;
+            reader.eventLoop.execute(() -> {
+                stepDue = false;
+                deleteSettled();
+                reader.wake();
+                step();
+            });
+        }
+    }
+
+    /// A backlog, for as long as it has messages or waits for their receipt.
     private final class Sender implements BacklogOwner {
+        private final Source source;
+        private final SenderKey key;
         private final SpoolOrigin origin;
-        private final DirectorSelector directors;
         private final SyslogBacklog backlog;
+        private boolean fed;
+        private boolean inTurn;
+        private boolean rests;
+        private boolean awaited;
+        private long countedWaiting;
+        private long countedHeld;
 
-        private boolean started;
-
-        /// Whether it has got messages of several sources.
-        private boolean mixed;
-
-        Sender(SenderKey key, SpoolOrigin origin) {
+        Sender(Source source, SenderKey key, SpoolOrigin origin) {
+            this.source = source;
+            this.key = key;
             this.origin = origin;
-            this.directors = key.directors;
-            var accounting = new MessageAccounting(environment.counters(), directors, Place.SPOOL);
-            this.backlog =
-                    new SyslogBacklog(settings, environment.upstream(origin, directors), accounting, overflow, this);
-            backlog.moveTo(key.endpoint);
-            backlog.finish();
+            var accounting = new MessageAccounting(environment.counters(), source.directors, Place.SPOOL);
+            this.backlog = new SyslogBacklog(
+                    settings, environment.upstream(origin, source.directors), accounting, overflow, this);
         }
 
-        void start() {
-            if (!started) {
-                started = true;
+        void update(boolean nowInTurn, boolean nowRests, boolean nowAwaited) {
+            boolean changed = fed || inTurn != nowInTurn || rests != nowRests || awaited != nowAwaited;
+            awaited = nowAwaited;
+            if (nowInTurn && !inTurn) {
+                chooseDirector();
+            }
+            fed = false;
+            inTurn = nowInTurn;
+            rests = nowRests;
+            if (changed) {
                 backlog.advance();
             }
         }
 
-        @Override
-        public boolean isShared() {
-            return true;
+        private void chooseDirector() {
+            var directors = source.directors;
+            var last = source.dealtTo == null ? endpoints.get(source) : source.dealtTo;
+            var next = last != null && directors.isSelectable(last) ? last : directors.pickFor(source.address);
+            next = next != null && balance.tooSlow.contains(next.director()) ? directors.pick(balance.tooSlow) : next;
+            if (next != null && backlog.endpoint() == null) {
+                backlog.moveTo(next);
+            }
+        }
+
+        void recount() {
+            waitingBytes += backlog.queue.waitingBytes() - countedWaiting;
+            heldBytes += backlog.heldBytes() - countedHeld;
+            countedWaiting = backlog.queue.waitingBytes();
+            countedHeld = backlog.heldBytes();
         }
 
         @Override
-        public long connectionBytesMax() {
-            return environment.roundBytes();
+        public void onQueueChanged() {
+            boolean hadRoom = hasRoom();
+            recount();
+            if (!hadRoom && hasRoom()) {
+                stepLater();
+            }
         }
 
         @Override
-        public TimeoutClock clock() {
-            return clock;
+        public void onDirectorChosen(DirectorRuntimeState director) {
+            endpoints.put(source, Objects.requireNonNull(backlog.endpoint()));
+        }
+
+        @Override
+        public Feed feed() {
+            return key.origin == null ? Feed.REPLAYED : Feed.REPLAYED_ALONE;
+        }
+
+        @Override
+        public boolean followsAnother() {
+            return !inTurn;
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return awaited;
+        }
+
+        @Override
+        public boolean rests() {
+            return rests || awaited;
+        }
+
+        @Override
+        public long pendingBytesMax() {
+            return heldBytes < HELD_MAX / 2 * environment.roundBytes() ? Long.MAX_VALUE : 0;
         }
 
         @Override
         public void onClosed() {
-            reader.eventLoop.execute(SyslogReplay.this::step);
+            stepLater();
         }
     }
 }

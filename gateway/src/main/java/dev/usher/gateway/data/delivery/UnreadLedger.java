@@ -43,21 +43,12 @@ public final class UnreadLedger {
                 _ -> new Entry(endpoint, accounting, Receipt.ByHealthyTime.INSTANCE, copies.apply(accounting)));
     }
 
-    /// Adds syslog messages whose time begins at [#onReading]: a Director whose output is blocked passes its checks.
-    void addUntilReading(EndpointHealth endpoint, MessageAccounting accounting, long messages, Receipt receipt) {
+    /// Adds syslog messages whose connection the Director has left open.
+    void add(EndpointHealth endpoint, MessageAccounting accounting, long messages, Receipt receipt) {
         var entry = entries.computeIfAbsent(
                 new Key(endpoint, accounting.listener()),
                 _ -> new Entry(endpoint, accounting, receipt, UnreadCopies.NONE));
-        entry.held += messages;
-    }
-
-    /// Called when `endpoint` has shown that it reads, by confirming another connection.
-    void onReading(EndpointHealth endpoint, MessageAccounting accounting) {
-        var entry = entries.get(new Key(endpoint, accounting.listener()));
-        if (entry != null) {
-            entry.recent.add(entry.step, entry.held);
-            entry.held = 0;
-        }
+        entry.recent.add(entry.step, messages);
     }
 
     /// Called when traffic has shown a failure, as `endpoint` may be back before its health shows one.
@@ -113,9 +104,6 @@ public final class UnreadLedger {
         private final RecentMessages recent = new RecentMessages();
         private State state = State.IN_DOUBT;
 
-        /// The messages whose time has not begun.
-        private long held;
-
         private long step;
         private long nanosInStep;
         private long lastSentNanos = lastTickNanos;
@@ -144,7 +132,7 @@ public final class UnreadLedger {
         }
 
         private long messages() {
-            return held + recent.count(step);
+            return recent.count(step);
         }
 
         private boolean hasFailed() {

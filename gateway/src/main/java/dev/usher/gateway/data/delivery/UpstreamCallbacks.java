@@ -2,8 +2,11 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.EndpointHealth;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// What is needed of the gateway to send the data of one Device to Directors. *Confined to one event loop.*
 public interface UpstreamCallbacks {
@@ -12,6 +15,8 @@ public interface UpstreamCallbacks {
     long epochMillis();
 
     Timers timers();
+
+    Executor eventLoop();
 
     ByteBufAllocator allocator();
 
@@ -25,9 +30,22 @@ public interface UpstreamCallbacks {
 
     StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener listener);
 
-    /// Keeps [EndpointHealth#hold] up to date. To be called before each connection, and with each periodic run while
-    /// verdicts are needed.
-    void checkHold(EndpointHealth endpoint);
+    /// Those of the listener.
+    DirectorConnections connections();
+
+    /// False if a connection has to show the Device's address.
+    boolean mayShareConnections();
+
+    /// Sets an open file aside for a connection that is not shared, unless the admission has done that.
+    default boolean tryTakeFile() {
+        return true;
+    }
+
+    default void releaseFile() {}
+
+    /// Keeps [EndpointHealth#judge] at work. To be called before each connection, and with each periodic run while
+    /// rulings are needed.
+    void keepJudge(EndpointHealth endpoint);
 
     /// Records a failure of `endpoint` that nothing in the Device's data can have caused.
     void onDirectorFailure(EndpointHealth endpoint, String reason);
@@ -39,7 +57,9 @@ public interface UpstreamCallbacks {
     void onConnectionsRejected(EndpointHealth endpoint);
 
     /// Logs that messages are held back, as connections to `endpoint` keep breaking with them.
-    void onMessagesSuspect(EndpointHealth endpoint);
+    ///
+    /// @param source null for the Device of these callbacks
+    void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets);
 
     /// Logs that `count` messages, if any, may have reached no Director.
     void onMessagesLost(long count, String reason);
@@ -49,6 +69,9 @@ public interface UpstreamCallbacks {
 
     /// Whether so much is held in buffers that each connection should hold little.
     boolean isMemoryShort();
+
+    /// How near memory is to being short, from 0 to 1.
+    double memoryFill();
 
     /// Whether so much is held that a little more would have the connections and requests of others rejected.
     boolean isMemoryExhausted();

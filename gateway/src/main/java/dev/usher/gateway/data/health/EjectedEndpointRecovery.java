@@ -5,6 +5,7 @@ import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbedHealth;
 import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Timers.ScheduledTask;
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointHealth.Ejection;
 import java.time.Duration;
@@ -98,7 +99,9 @@ final class EjectedEndpointRecovery implements ProbeListener {
                 restart(check);
                 return;
             }
-            successesInARow = result.ok() && !endpoint.hold().isFailing() ? successesInARow + 1 : 0;
+            successesInARow = result.ok() && endpoint.judge().standing().phase() != CloseJudge.Phase.FAILING
+                    ? successesInARow + 1
+                    : 0;
             if (successesInARow == 0 || !mayReturn(check)) {
                 return;
             }

@@ -104,6 +104,11 @@ public final class BufferMemoryMonitor {
         return plentiful;
     }
 
+    /// The bytes that wait, as a part of those at which memory is no longer [#plentiful].
+    public double fill() {
+        return plentiful ? 2.0 * pendingBytes.get() / limitBytes : 1;
+    }
+
     /// How many bytes of one connection may wait for slow Directors: much less once all connections together hold a
     /// quarter of the memory.
     public int heldBytesMax() {

@@ -37,6 +37,11 @@ class CopyUpstream extends TcpUpstream {
     }
 
     @Override
+    public double memoryFill() {
+        return isMemoryShort() ? 1 : 0;
+    }
+
+    @Override
     public boolean isMemoryShort() {
         return queue.isHalfFull();
     }

@@ -72,7 +72,7 @@ final class SyslogCopyQueue extends CopyQueue {
                     main.origin);
             this.original = original;
             this.allocator = allocator;
-            this.files = openFiles.filesOf(listener) - 1;
+            this.files = Math.max(1, openFiles.filesOf(listener) - 1);
         }
 
         boolean belongsTo(@Nullable SyslogCopyQueue queue) {

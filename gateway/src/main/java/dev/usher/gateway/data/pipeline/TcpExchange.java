@@ -14,6 +14,7 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.core.verdict.TroubleWords;
 import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.admit.OpenFileBudget;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.listener.AdmittedConnection;
@@ -317,6 +318,22 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     @Override
     public ByteBufAllocator allocator() {
         return client.connection().channel().alloc();
+    }
+
+    @Override
+    public boolean tryTakeFile() {
+        return !OpenFileBudget.sharesConnections(settings) || registry.openFiles.tryTakeOne();
+    }
+
+    @Override
+    public void releaseFile() {
+        registry.openFiles.release(OpenFileBudget.sharesConnections(settings) ? 1 : 0);
+    }
+
+    /// Early confirmations free open files too.
+    @Override
+    public double memoryFill() {
+        return OpenFileBudget.sharesConnections(settings) && !registry.openFiles.hasRoom(1) ? 1 : super.memoryFill();
     }
 
     @Override

@@ -23,6 +23,7 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     final CopyQueues<SyslogCopyQueue> copies;
 
+    final OpenFileBudget openFiles;
     private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
@@ -30,6 +31,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) {
         this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
+        this.openFiles = openFiles;
     }
 
     void add(TcpExchange exchange) {

@@ -9,7 +9,6 @@ import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.relay.syslog.ReadTurns;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;
-import dev.usher.gateway.data.relay.tcp.UrgentByte;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
@@ -42,9 +41,7 @@ public final class TcpPipeline {
     public void prepare(ListenerContext listener) throws IOException {
         // Makes the listener's metrics exist before its first connection.
         listener.meters.messages();
-        if (listener.settings().tcp().syslog() != null) {
-            UrgentByte.prepare();
-        } else if (listener.setup().certificates() == null) {
+        if (listener.settings().tcp().syslog() == null && listener.setup().certificates() == null) {
             loops.openSplicers();
         }
     }

@@ -6,9 +6,11 @@ import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.EmptyConnections;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
@@ -25,7 +27,7 @@ import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import io.netty.buffer.ByteBufAllocator;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -117,18 +119,38 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
-    public void checkHold(EndpointHealth endpoint) {
-        var status = endpoint.hold();
-        if (!listener.checksHold()) {
-            status.trust();
-        } else if (status.want(nowNanos())) {
-            var connector = directors.connector(endpoint);
-            if (connector != null) {
-                var environment = new HoldCheckEnvironment(
-                        dialer(), endpoint, directors.copy(), connector, HoldCheckEnvironment.routesOf(listener));
-                new HoldCheck(status, Objects.requireNonNull(settings.syslog()), environment).start();
-            }
+    public void keepJudge(EndpointHealth endpoint) {
+        if (listener.checksHold()) {
+            EmptyConnections.keep(endpoint, () -> judgeEnvironment(endpoint));
         }
+    }
+
+    private @Nullable JudgeEnvironment judgeEnvironment(EndpointHealth endpoint) {
+        var connector = directors.connector(endpoint);
+        return connector == null
+                ? null
+                : new JudgeEnvironment(
+                        dialer(), endpoint, directors.copy(), connector, JudgeEnvironment.routesOf(listener));
+    }
+
+    @Override
+    public Executor eventLoop() {
+        return state.eventLoop;
+    }
+
+    @Override
+    public DirectorConnections connections() {
+        return listener.directorConnections;
+    }
+
+    @Override
+    public boolean mayShareConnections() {
+        return !sourceAddress().needsOwnConnection();
+    }
+
+    @Override
+    public double memoryFill() {
+        return memory.fill();
     }
 
     private DirectorDialer dialer() {
@@ -169,7 +191,7 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
-    public void onMessagesSuspect(EndpointHealth endpoint) {
+    public void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets) {
         listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: connections to director {1} keep breaking with some messages from {2}, which wait until "
@@ -177,7 +199,7 @@ class TcpUpstream implements UpstreamCallbacks {
                         + "source_address){3}",
                 listener.name,
                 endpoint.director(),
-                sender(),
+                source == null ? sender() : source,
                 suppressed));
     }
 

@@ -30,7 +30,6 @@ import dev.usher.gateway.data.overview.OverviewRecorder;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
-import dev.usher.gateway.data.relay.tcp.UrgentByte;
 import dev.usher.gateway.data.spool.BacklogForecast;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.Spools;
@@ -152,8 +151,7 @@ public final class DataPlane {
         var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
             tcp.prepare(listener);
-        } else if (settings.protocol().syslog() != null) {
-            UrgentByte.prepare();
+
         } else if (listener.isHttp() && certificates == null) {
             loops.openSplicers();
         }

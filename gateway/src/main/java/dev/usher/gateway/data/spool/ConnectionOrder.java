@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// *Thread-safe:* one monitor. It has at most one entry for each connection.
 public final class ConnectionOrder {
     /// A connection that is still open after ten periodic runs beside a later one is not being replaced by that. A run
-    /// in which it is not read counts for a tenth.
+    /// in which it is not read counts for a tenth. Three runs in which it brings nothing show as much.
     private static final int OVERLAP_MAX = 100;
 
     private static final int OVERLAP_WHILE_READ = 10;
+    private static final int OVERLAP_WHILE_SILENT = 34;
 
     private final Map<IpAddress, SequencedSet<Place>> lines = new HashMap<>();
 
@@ -66,9 +67,10 @@ public final class ConnectionOrder {
         }
 
         /// To be called with each periodic run while the connection is open and the spool has room.
-        public void onStillOpen(boolean isRead) {
+        public void onStillOpen(boolean isRead, boolean isSilent) {
             if (followed && overlap < OVERLAP_MAX) {
-                overlap += isRead ? OVERLAP_WHILE_READ : 1;
+                int whileRead = isSilent ? OVERLAP_WHILE_SILENT : OVERLAP_WHILE_READ;
+                overlap += isRead ? whileRead : 1;
                 if (overlap >= OVERLAP_MAX) {
                     leave();
                 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.spool;
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
@@ -39,6 +41,9 @@ public final class SpoolQueue {
 
     /// For each hash of a source, how many messages had been appended with its last one.
     private final AtomicLongArray lastOfSource = new AtomicLongArray(SOURCE_BUCKETS);
+
+    /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
+    private final AtomicIntegerArray barriers = new AtomicIntegerArray(SOURCE_BUCKETS);
 
     private final AtomicLong appended = new AtomicLong();
     private final AtomicLong rewindsRequested = new AtomicLong();
@@ -158,6 +163,28 @@ public final class SpoolQueue {
     /// The time from the arrival of its oldest message to that of its newest.
     public long spanMillis() {
         return backlog.spanMillis;
+    }
+
+    /// Whether the replay of `source` would overtake messages that never entered the spool.
+    public boolean hasBarrier(IpAddress source) {
+        return barriers.get(bucket(source)) > 0;
+    }
+
+    /// Keeps the replay of some sources waiting, until it is lifted. *Confined to one event loop.*
+    public final class Barrier {
+        private final BitSet buckets = new BitSet();
+
+        public void add(IpAddress source) {
+            if (!buckets.get(bucket(source))) {
+                buckets.set(bucket(source));
+                barriers.incrementAndGet(bucket(source));
+            }
+        }
+
+        public void lift() {
+            buckets.stream().forEach(barriers::decrementAndGet);
+            buckets.clear();
+        }
     }
 
     private static int bucket(IpAddress source) {

@@ -26,7 +26,8 @@ public final class EndpointHealth {
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private final AtomicInteger refusedDatagrams = new AtomicInteger();
-    private final HoldStatus hold = new HoldStatus();
+    private volatile CloseJudge judge = CloseJudge.TRUSTING;
+    private volatile @Nullable Long confirmedNanos;
 
     /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
     public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
@@ -97,8 +98,26 @@ public final class EndpointHealth {
         return check == null ? null : check.get();
     }
 
-    public HoldStatus hold() {
-        return hold;
+    public CloseJudge judge() {
+        return judge;
+    }
+
+    /// Gives the endpoint a judge of its own, unless it has one.
+    public synchronized void appoint(CloseJudge first) {
+        judge = judge.equals(CloseJudge.TRUSTING) ? first : judge;
+    }
+
+    /// Records that syslog messages which it had read by `nanos` are confirmed.
+    public synchronized void recordConfirmation(long nanos) {
+        recordSuccess();
+        if (!hasConfirmedAfter(nanos)) {
+            confirmedNanos = nanos;
+        }
+    }
+
+    public boolean hasConfirmedAfter(long nanos) {
+        var last = confirmedNanos;
+        return last != null && last - nanos > 0;
     }
 
     /// Notes an ICMP error, which concerns the datagrams of all event loops even if it ejects nothing.

@@ -24,7 +24,7 @@ class ConfirmationScheduleTest {
             perSecond[age]++;
         }
 
-        assertThat(IntStream.of(perSecond).limit(5))
+        assertThat(IntStream.of(perSecond).limit(4))
                 .as("connections so young that a slow Director's close would not confirm them")
                 .containsOnly(0);
         assertThat(IntStream.of(perSecond)).allMatch(count -> count <= 390);

@@ -87,12 +87,11 @@ class SpoolRelayIT {
         try (var gateway = start(TCP, director.port())) {
             spool(gateway, "127.0.0.2", "a\n");
             spool(gateway, "127.0.0.2", "2026-12-27 b\n");
-            spool(gateway, "127.0.0.3", "other\n");
             spool(gateway, "127.0.0.2", "c\n");
             time.setSpeed(0);
             gateway.setHealth("a", DirectorHealth.UP);
 
-            assertThat(director.readNextConnection()).isEqualTo("a\nother\n");
+            assertThat(director.readNextConnection()).isEqualTo("a\n");
             assertThat(director.readNextConnection()).isEqualTo("2026-12-27 b\n");
             assertThat(director.readNextConnection()).isEqualTo("c\n");
         }

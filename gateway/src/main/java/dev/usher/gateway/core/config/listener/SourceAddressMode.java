@@ -10,5 +10,10 @@ public enum SourceAddressMode {
     /// `[origin ip="…"]` or `originIp` in each syslog message that has a place for it.
     SYSLOG_HEADER,
     /// The gateway sends from the Device's address.
-    TRANSPARENT
+    TRANSPARENT;
+
+    /// Whether a TCP connection to a Director can show the address of only one Device.
+    public boolean needsOwnConnection() {
+        return this != NONE && this != SYSLOG_HEADER;
+    }
 }

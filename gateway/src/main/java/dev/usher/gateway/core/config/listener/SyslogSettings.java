@@ -10,12 +10,18 @@ import static dev.usher.foundation.setting.Keys.section;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// How a listener finds syslog messages, sends them over TCP, and how long it keeps them.
 ///
 /// @param framing `NONE` for a UDP listener, where each datagram is one message
 public record SyslogSettings(
-        Framing framing, DirectorFraming directorFraming, boolean spread, boolean resend, Messages messages) {
+        Framing framing,
+        DirectorFraming directorFraming,
+        boolean spread,
+        boolean shareConnections,
+        boolean resend,
+        Messages messages) {
 
     static final Key<Framing> FRAMING = choice("framing", Framing.NONE)
             .orElse(
@@ -44,6 +50,9 @@ public record SyslogSettings(
                             + " a message becomes a space."),
             withFraming(bool("spread", false))
                     .doc("Deals the messages of each connection out to all Directors; their order is lost."),
+            withFraming(bool("share_connections", true))
+                    .doc("Lets Devices share a few connections to each Director, wherever the Director gets the same"
+                            + " messages that way. With `false`, each Device has a connection of its own."),
             withFraming(RESEND),
             withFraming(section("messages", Messages.KEYS))
                     .orElse(Messages.KEYS.defaults())
@@ -91,7 +100,11 @@ public record SyslogSettings(
                 flat("confirmations", Confirmations.KEYS));
     }
 
-    record Confirmations(int windowBytes, Duration confirmInterval, Duration confirmTimeout) {
+    record Confirmations(
+            int windowBytes,
+            Duration confirmInterval,
+            Duration confirmTimeout,
+            @Nullable Duration directorIdleTimeout) {
         static final Section<Confirmations> KEYS = Section.of(
                 Confirmations.class,
                 intSize("resend_window", "8MiB", "1KiB", "1GiB")
@@ -100,11 +113,20 @@ public record SyslogSettings(
                                 + " its output, waits for the Director to close, and connects again. This is about the"
                                 + " most that is sent twice after a failure."),
                 duration("confirm_interval", "30s", "100ms", "1d")
-                        .doc("The Director also has to confirm after this time. Keep it below the Director's own idle"
-                                + " timeout."),
+                        .doc("The Director also has to confirm after this time. A connection that Devices share is"
+                                + " confirmed after 3.5 s, if that is sooner."),
                 duration("confirm_timeout", "60s", "100ms", "1d")
                         .doc("If a Director neither reads nor confirms for this long, the connection's messages go to"
-                                + " another one."));
+                                + " another one."),
+                duration("director_idle_timeout", "1s", "1d")
+                        .doc("Says that the Directors are collectors which end a silent connection after this time."
+                                + " It is needed only below 4s, where such a collector looks like a proxy whose"
+                                + " collector is down."));
+    }
+
+    /// Without resending, a Device that breaks a connection would cost the others their messages.
+    public boolean letsDevicesShare() {
+        return shareConnections && resend;
     }
 
     public int messageBytesMax() {
@@ -129,6 +151,10 @@ public record SyslogSettings(
 
     public Duration confirmTimeout() {
         return messages.confirmations.confirmTimeout;
+    }
+
+    public @Nullable Duration directorIdleTimeout() {
+        return messages.confirmations.directorIdleTimeout;
     }
 
     static <T> Key<T> withFraming(Key<T> key) {

@@ -171,6 +171,7 @@ public record UdpListenerSettings(
                 SyslogSettings.Framing.NONE,
                 transport.directorFraming(),
                 session == SessionMode.NONE,
+                true,
                 transport.resend(),
                 new SyslogSettings.Messages(MESSAGE_BYTES_MAX, limits.queueSize, timeouts.queue, transport.messages()));
     }

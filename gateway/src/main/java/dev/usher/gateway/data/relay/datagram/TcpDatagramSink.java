@@ -7,6 +7,7 @@ import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramSource;
 import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.MessageShape;
 import dev.usher.gateway.data.delivery.SharedConnections;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
@@ -39,7 +40,7 @@ final class TcpDatagramSink implements SharedSinks, DatagramSink {
     @Override
     public boolean offer(ByteBuf datagram, int length, DatagramSource source, DatagramSink.Content content) {
         content.write(datagram, message.clear().ensureWritable(length));
-        return connections.append(source.origin(), length, writer);
+        return connections.append(source.origin(), length, MessageShape.of(message, 0, message.writerIndex()), writer);
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
-import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -20,7 +20,7 @@ public final class SyslogCopy {
     private final MessageAccounting accounting;
     private final SyslogFrameWriter writer;
     private final SyslogBacklogs backlogs;
-    private final TimeoutClock clock;
+
     private boolean finishing;
     private long finishedNanos;
 
@@ -41,9 +41,9 @@ public final class SyslogCopy {
         this.settings = settings;
         this.accounting = new MessageAccounting(counters, upstream.directors());
         this.writer = new SyslogFrameWriter(origin, settings);
-        this.clock = new TimeoutClock(upstream.nowNanos());
+
         var overflow = new Overflow.Drop(settings.queueTimeout(), settings.queueTimeout());
-        this.backlogs = new SyslogBacklogs(settings, upstream, accounting, () -> overflow, () -> clock);
+        this.backlogs = new SyslogBacklogs(settings, upstream, accounting, () -> overflow, new BacklogOwner() {});
         backlogs.update();
     }
 
@@ -79,7 +79,7 @@ public final class SyslogCopy {
     /// Returns false if it is to be closed, as all is delivered or has waited too long.
     public boolean check(long nowNanos) {
         countAdded();
-        clock.tick(nowNanos);
+
         backlogs.clearReceivers();
         if (!finishing) {
             backlogs.update();

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.delivery.MessageQueue;
+import dev.usher.gateway.data.delivery.MessageShape;
 import dev.usher.gateway.data.delivery.SyslogReplay;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
@@ -56,6 +57,7 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
         } else {
             origin.write(message.in, message.start, kept, out);
         }
+        queue.onAppended(MessageShape.of(out, out.writerIndex() - length, length));
         if (!countsOctets) {
             endLine(out, out.writerIndex() - length, cameCounted);
         }
@@ -80,6 +82,7 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
         if (kept == 0) {
             out.writeByte(' ');
         }
+        queue.onAppended(priority > 0 ? MessageShape.PREFIXED : MessageShape.of(in, start, length));
         if (!countsOctets) {
             replaceBySpace(out, out.writerIndex() - total, (byte) 0);
             endLine(out, out.writerIndex() - total, true);
@@ -99,6 +102,8 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
         } else if (countsOctets(counted) == counted) {
             queue.append(batch.messages(), bytes, bytes + followingBytes, counted)
                     .writeBytes(batch.payload().duplicate());
+            var in = Unpooled.wrappedBuffer(batch.payload());
+            batch.forEachMessage((start, length) -> queue.onAppended(MessageShape.of(in, start, length)));
         } else {
             var in = Unpooled.wrappedBuffer(batch.payload());
             batch.forEachMessage(

@@ -44,6 +44,9 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     /// line is not split by a segment that TCP has to send again.
     private static final long LINE_END_NANOS_MAX = Duration.ofMillis(650).toNanos();
 
+    /// A connection that has brought nothing for this long has no backlog in its socket.
+    private static final long SILENCE_NANOS = Duration.ofMillis(20).toNanos();
+
     private final TcpPeer device;
     private final TcpRelayCallbacks callbacks;
     private final SyslogSettings settings;
@@ -239,8 +242,10 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             device.setReading(!paced.isPausing() && !isFull(backlogs.waitingBytes()) || isReadInAnyCase());
         } else if (backlogs.isFinished()) {
             end();
-        } else if (backlogs.isIdle()) {
+        } else if (backlogs.isWritten()) {
             callbacks.onDelivered();
+        } else if (spool != null && backlogs.waitingBytes() == 0) {
+            spool.place().leave();
         }
     }
 
@@ -251,11 +256,6 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
 
     private boolean isReadInAnyCase() {
         return input == Input.CLOSING && clock.at(callbacks.nowNanos()) - askedToCloseNanos >= CLOSE_UNPAUSED_NANOS;
-    }
-
-    @Override
-    public TimeoutClock clock() {
-        return clock;
     }
 
     private Overflow newOverflow() {
@@ -270,11 +270,6 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public BatchOrigins origins() {
         return spool == null ? BatchOrigins.UNKNOWN : BatchOrigins.ofConnection(spool.origin());
-    }
-
-    @Override
-    public Pressure pressure() {
-        return isFull(backlogs.waitingBytes()) ? Pressure.FULL : Pressure.NONE;
     }
 
     @Override
@@ -307,7 +302,10 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
         if (spool != null && input != Input.CLOSED && !backlogs.isSpoolFull()) {
-            spool.place().onStillOpen(!device.isPaused() || paced.isPausing() && !deviceEnded);
+            spool.place()
+                    .onStillOpen(
+                            !device.isPaused() || paced.isPausing() && !deviceEnded,
+                            !paced.isPausing() && clock.at(nowNanos) - lastReadNanos >= SILENCE_NANOS);
         }
         updateBacklogs();
         paced.runPeriodicTasks(nowNanos, device.isPaused(), deviceEnded);

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -15,13 +16,26 @@ import org.jspecify.annotations.Nullable;
 /// The [StreamSocket] of a Netty channel. *Confined to one event loop.*
 public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
     /// The kernel takes little more than it can send, so that a slow Director's progress can be seen.
-    private static final long UNSENT_BYTES_MAX = 256 << 10;
+    private static final long UNSENT_BYTES_MAX = 128 << 10;
+
+    /// What Linux grants by default. It counts twice, and so holds the unsent bytes and all that waits for the kernel.
+    private static final int SEND_BUFFER_BYTES = 208 << 10;
+
+    /// Syslog has no responses, but a greeting and an echo are tolerated.
+    private static final long GREETING_BYTES_MAX = 64 << 10;
 
     private final TcpPeer peer = new TcpPeer(this);
     private final StreamSocket.Listener listener;
     private final Dialer dialer;
     private final Function<Throwable, RejectionCause> onInternalError;
     private State state = State.CONNECTING;
+    private long writtenBytes;
+    private long readBytes;
+
+    /// What had been written at `markNanos`, while the kernel has not taken all of that; else 0.
+    private long markBytes;
+
+    private long markNanos;
 
     private enum State {
         CONNECTING,
@@ -74,29 +88,41 @@ public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
 
     @Override
     public void write(ByteBuf data) {
+        writtenBytes += data.readableBytes();
         peer.write(data);
+    }
+
+    @Override
+    public void flush() {
         peer.flush();
+    }
+
+    @Override
+    public long unsentNanos(long nowNanos) {
+        long pendingBytes = peer.pendingBytes();
+        if (markBytes == 0 || pendingBytes <= writtenBytes - markBytes) {
+            markBytes = pendingBytes == 0 ? 0 : writtenBytes;
+            markNanos = nowNanos;
+        }
+        return nowNanos - markNanos;
+    }
+
+    @Override
+    public void urge() {
+        if (peer.pendingBytes() == 0) {
+            return;
+        }
+        var config = peer.channel().config();
+        if (config.getOption(ChannelOption.SO_SNDBUF) < 2 * SEND_BUFFER_BYTES) {
+            config.setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES);
+        }
+        config.setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, (long) Integer.MAX_VALUE);
     }
 
     @Override
     public void endOutput(Runnable then) {
         peer.flush();
         peer.endOutput(then);
-    }
-
-    @Override
-    public boolean isFinished() {
-        return peer.isFinished();
-    }
-
-    @Override
-    public boolean canProbe() {
-        return peer.canProbe();
-    }
-
-    @Override
-    public boolean probe() {
-        return peer.probe();
     }
 
     @Override
@@ -118,9 +144,13 @@ public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
 
     @Override
     public void onData(ByteBuf data) {
-        int bytes = data.readableBytes();
+        readBytes += data.readableBytes();
         data.release();
-        listener.onData(bytes);
+        if (readBytes > GREETING_BYTES_MAX + 2 * writtenBytes) {
+            reset();
+            listener.onBroken(
+                    RejectionCause.DIRECTOR_CONNECT_FAILED, "it sent much data, which a syslog server does not");
+        }
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     private Listener listener;
     private @Nullable Connected connected;
     private boolean inputEnded;
-    private boolean closeNotified;
+
     private boolean outputEnding;
     private boolean closed;
     private boolean readingWanted = true;
@@ -142,22 +142,6 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         }
     }
 
-    /// Whether the peer may still read after the end of its output, and [#probe] can find that out. After a
-    /// close_notify, TLS libraries discard what they read.
-    public boolean canProbe() {
-        return !closeNotified && channel() instanceof EpollSocketChannel;
-    }
-
-    /// Sends an [UrgentByte], after which [#delivery] is rejected if the peer has closed its socket.
-    ///
-    /// @return false if it cannot be sent yet
-    public boolean probe() {
-        return pendingBytes() == 0
-                && channel() instanceof EpollSocketChannel socket
-                && socket.isOpen()
-                && UrgentByte.send(socket.fd().intValue());
-    }
-
     /// Whether both directions have ended in order, or the connection is closed.
     public boolean isFinished() {
         return closed || inputEnded && connected().output.complete();
@@ -248,7 +232,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
             onInputEnd();
         } else if (event instanceof SslCloseCompletionEvent notified && notified.isSuccess() && !outputEnding) {
             // After our own close_notify, Netty fires this event with the next record of any kind.
-            closeNotified = true;
+
             onInputEnd();
         }
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -115,14 +116,26 @@ class DeliveryScenariosTest {
         gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
         pass(gateway, 4_000);
 
-        assertThat(gateway.routes.all.getFirst().endpoint.hold().isTrusted()).isFalse();
+        assertThat(gateway.routes.all.getFirst().endpoint.judge().standing().manner())
+                .isEqualTo(CloseJudge.Manner.IN_ORDER);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {100, 1_000, 2_000, 3_000, 6_000})
     void aDirectorThatPausesGetsNothingTwiceHoweverYoungItsConnectionIs(int ageMillis) {
         var gateway = start(new SimulatedSetup(
-                SimulatedSetup.Transport.TCP, 0, false, AMPLE, false, true, false, false, 2, 30_000, 60_000));
+                SimulatedSetup.Transport.TCP,
+                0,
+                false,
+                AMPLE,
+                false,
+                true,
+                false,
+                false,
+                2,
+                30_000,
+                60_000,
+                SimulatedSetup.Traits.USUAL));
         gateway.receive(0, 1);
         gateway.receive(1, 1);
         pass(gateway, ageMillis);
@@ -144,7 +157,18 @@ class DeliveryScenariosTest {
     private static SimulatedProcess start(
             SimulatedSetup.Transport transport, int spoolBytes, int directors, int confirmTimeoutMillis) {
         return start(new SimulatedSetup(
-                transport, spoolBytes, false, AMPLE, true, true, true, false, directors, 8000, confirmTimeoutMillis));
+                transport,
+                spoolBytes,
+                false,
+                AMPLE,
+                true,
+                true,
+                true,
+                false,
+                directors,
+                8000,
+                confirmTimeoutMillis,
+                SimulatedSetup.Traits.USUAL));
     }
 
     private static SimulatedProcess start(SimulatedSetup setup) {

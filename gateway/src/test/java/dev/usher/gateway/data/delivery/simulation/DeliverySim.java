@@ -50,14 +50,17 @@ class DeliverySim {
             delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
             delivery.DatagramBacklogs.countDropped,    0, does not drain
             delivery.DatagramBacklogs.hasRoom,         1, too much memory
-            delivery.Receipt.hasFailed,                0, lost uncounted
+            delivery.Receipt$ByHealthyTime.hasFailed,  0, lost uncounted
             delivery.UnreadLedger$Entry.countLost,     0, lost uncounted
             delivery.UnreadLedger.recallUnlessHealthy, 0, lost uncounted
             delivery.SpoolOverflow.isBehind,           0, overtaken
             delivery.SpoolOverflow.mustSpool,          0, given up without a reason
             delivery.SpoolOverflow.rescue,             0, given up without a reason
-            delivery.ResendWindow.isFull,              0, too many duplicates
+            delivery.DirectorConnection.addToWindow,   0, too many duplicates
             delivery.SharedConnections.mayUseActive,   1, overtaken
+            delivery.SyslogBacklog.isHeldUp,           0, waits only in memory
+            delivery.MessageShape.hasPriority,         1, shares a connection
+            delivery.CloseMachine.resetsNormally,      0, sent again without a reason
             delivery.Replay.deleteSettled,             0, does not drain
             delivery.Replay.rewind,                    0, lost uncounted
             spool.SpoolBatch.sentBefore,               0, duplicates are not counted
@@ -69,7 +72,7 @@ class DeliverySim {
 
     @Test
     void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
-        assertFinds("state.HoldStatus.isTrusted", 1, "lost uncounted");
+        assertFinds("delivery.CloseMachine.lacksWitness", 0, "lost uncounted");
     }
 
     @Test
@@ -80,8 +83,8 @@ class DeliverySim {
     @Test
     @Tag("soak")
     @Tag("simulations")
-    void findsThatADirectorWhichEndedItsOutputFirstDiesUncounted() throws ReflectiveOperationException {
-        assertFinds("delivery.UnreadLedger.addUntilReading", 0, "lost uncounted");
+    void findsThatADirectorWhichLeftAConnectionOpenDiesUncounted() throws ReflectiveOperationException {
+        assertFinds("delivery.UnreadLedger.add", 0, "lost uncounted");
     }
 
     private static void assertFinds(String method, long result, String violation) throws ReflectiveOperationException {

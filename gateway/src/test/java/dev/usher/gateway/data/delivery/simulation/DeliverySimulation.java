@@ -35,6 +35,7 @@ public final class DeliverySimulation {
     private long adoptedMillis;
     private long held;
     private boolean syncsWereMissed;
+    private boolean diskHasFailed;
 
     private enum Fault {
         DIRECTOR,
@@ -90,8 +91,7 @@ public final class DeliverySimulation {
                     ? random.nextInt(FAULTY_MILLIS - SYNC_MILLIS)
                     : Math.min(at + duration(), FAULTY_MILLIS - SYNC_MILLIS);
             var fault = random.nextInt(4) == 0 ? Fault.DIRECTOR : any(Fault.values());
-            // A half-close counts only on a connection that has outlived a round of the hold check.
-            at = fault == Fault.HALF_CLOSE ? Math.max(at, FAULTY_MILLIS / 2 + random.nextInt(1000)) : at;
+
             time.after(Math.max(0, at - duration()), this::send);
             time.after(at, () -> begin(fault));
         }
@@ -146,6 +146,18 @@ public final class DeliverySimulation {
                     .receive(
                             random.nextInt(SimulatedWorld.DEVICES),
                             1 + random.nextInt(random.nextInt(6) == 0 ? any(10, 10, 25, 25, 25, 140) : 2));
+            int received = audit.received();
+            time.after(500, () -> checkNothingWaitsOnlyInMemory(received));
+        }
+    }
+
+    private void checkNothingWaitsOnlyInMemory(int received) {
+        if (world.setup.spoolBytes() == SimulatedSetup.AMPLE_BYTES && !diskHasFailed) {
+            var unsent = audit.neverSent(received);
+            long dropped = earlierLost
+                    + running.stream().mapToLong(DeliverySimulation::lostBy).sum();
+            MessageAudit.require(
+                    unsent.size() <= dropped || world.stored().containsAll(unsent), "waits only in memory", unsent);
         }
     }
 
@@ -202,7 +214,6 @@ public final class DeliverySimulation {
     }
 
     private void halfClose(SimulatedCollector director) {
-        audit.allowCountedLosses();
         if (random.nextBoolean()) {
             director.become(SimulatedCollector.Condition.PAUSED);
             send();
@@ -253,6 +264,7 @@ public final class DeliverySimulation {
     private void failDisk(Consumer<Boolean> fails) {
         syncsWereMissed = true;
         audit.allowCountedLosses();
+        diskHasFailed = true;
         fails.accept(true);
         later(() -> {
             world.note("heals", "disk");

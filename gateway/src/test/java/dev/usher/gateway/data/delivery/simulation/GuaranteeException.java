@@ -12,6 +12,7 @@ enum GuaranteeException {
 
     LATE_FAILURE("Late failure"),
     SUSPECT_MESSAGES("Suspect messages"),
+    SLOW_CLOSES("Slow closes"),
     TWO_PATHS("Two paths"),
     NEW_ROUTE("New route"),
     SPREAD("Spread");

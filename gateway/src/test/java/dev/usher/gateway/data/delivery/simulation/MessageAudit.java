@@ -37,6 +37,7 @@ final class MessageAudit {
     static final class Message {
         final int number;
         final int device;
+        boolean hasPriority;
         boolean read;
 
         /// Whether it is no longer in doubt, and so must not be sent again.
@@ -57,7 +58,7 @@ final class MessageAudit {
         }
 
         byte[] bytes() {
-            return Integer.toString(-number - 1).getBytes(StandardCharsets.US_ASCII);
+            return ((hasPriority ? "<1>" : "---") + (number + 1)).getBytes(StandardCharsets.US_ASCII);
         }
 
         private int missing() {
@@ -80,6 +81,9 @@ final class MessageAudit {
         var message = new Message(messages.size(), device);
         message.mayBeLate = setup.spread() ? GuaranteeException.SPREAD : null;
         messages.add(message);
+        message.hasPriority = setup.traits().withoutPriorityEvery() == 0
+                || device == 0
+                || message.number % setup.traits().withoutPriorityEvery() > 0;
         missing++;
         trace.note("received", message);
         return message;
@@ -87,7 +91,7 @@ final class MessageAudit {
 
     Message parse(ByteBuffer in, int start, int length) {
         int number = 0;
-        for (int i = start + 1; i < start + length; i++) {
+        for (int i = start + 3; i < start + length; i++) {
             number = 10 * number + in.get(i) - '0';
         }
         return messages.get(number - 1);
@@ -129,6 +133,18 @@ final class MessageAudit {
     /// The gateway knows that `message` may not have arrived, so what it receives from now on has to follow it.
     void onFailureShown(Message message) {
         message.precedes = Math.min(message.precedes, messages.size());
+    }
+
+    int received() {
+        return messages.size();
+    }
+
+    /// Those among the first `count` that were never sent, and that no exception covers.
+    List<Message> neverSent(int count) {
+        return messages.stream()
+                .limit(count)
+                .filter(each -> each.sends == 0 && each.mayBeLost == null)
+                .toList();
     }
 
     void allowLoss(Message message, GuaranteeException exception) {

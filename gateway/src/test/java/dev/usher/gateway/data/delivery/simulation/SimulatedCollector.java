@@ -11,7 +11,7 @@ final class SimulatedCollector {
     final List<SimulatedStream> streams = new ArrayList<>();
     Condition condition = Condition.RUNNING;
     boolean drained;
-    long changedMillis;
+    int connections;
 
     /// How long it tries to reach its collector, as a proxy.
     int retryMillis;
@@ -40,7 +40,7 @@ final class SimulatedCollector {
         if (next == condition) {
             return;
         }
-        changedMillis = world.time.millis();
+
         world.note(next.name(), this);
         condition = next;
         if (next != Condition.SLOW && next != Condition.PAUSED) {

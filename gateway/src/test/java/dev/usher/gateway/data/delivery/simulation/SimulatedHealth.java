@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
@@ -20,9 +21,6 @@ final class SimulatedHealth {
 
     final SimulatedCollector director;
     final EndpointHealth endpoint;
-
-    /// Whether it has resumed just when the gateway tested whether it serves one connection at a time.
-    boolean looksSerial;
 
     private final SimulatedWorld world;
     private final List<Doubted> doubted = new ArrayList<>();
@@ -78,7 +76,7 @@ final class SimulatedHealth {
         if (ejection != null
                 && world.time.nanos() - ejection.sinceNanos() > 500_000_000
                 && (ejection.udp() ? director.hasUdpPort() : director.accepts())
-                && !endpoint.hold().isFailing()) {
+                && endpoint.judge().standing().phase() != CloseJudge.Phase.FAILING) {
             world.note("ejection ended", director);
             endpoint.endEjection(ejection);
         }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.spool.SimulatedDisk;
@@ -10,6 +11,7 @@ import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// One process of the gateway, with one event loop.
@@ -22,6 +24,8 @@ final class SimulatedProcess {
     final SimulatedWorld world;
     final SimulatedTime.OfProcess timers;
     final SimulatedRoutes routes;
+    final Executor eventLoop;
+    final DirectorConnections connections = new DirectorConnections();
     final MessageCounters counters = new MessageCounters();
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
     long bufferedBytes;
@@ -39,6 +43,7 @@ final class SimulatedProcess {
         this.world = world;
         this.onEnded = onEnded;
         this.timers = world.time.new OfProcess();
+        this.eventLoop = task -> timers.after(Duration.ZERO, task);
         this.routes = new SimulatedRoutes(world);
         this.mount = world.setup.hasSpool()
                 ? world.disk.open(timers, world.setup.spoolBytes(), counters.of(Outcome.DROPPED)::add)

@@ -24,7 +24,8 @@ record SimulatedSetup(
         boolean fallback,
         int directors,
         int confirmIntervalMillis,
-        int confirmTimeoutMillis) {
+        int confirmTimeoutMillis,
+        Traits traits) {
     static final int AMPLE_BYTES = 1 << 20;
     static final int WINDOW_BYTES = 2048;
     static final int CONFIRM_TIMEOUT_MILLIS = 5000;
@@ -35,6 +36,30 @@ record SimulatedSetup(
         UDP,
         UDP_TO_TCP,
         TCP
+    }
+
+    /// How healthy Directors end their connections.
+    enum Closing {
+        IN_ORDER,
+        /// As Fluentd does.
+        BY_RESET,
+        A_SECOND_LATE,
+        WHEN_IDLE_FOR_5_S,
+        /// The listener's settings say so.
+        WHEN_IDLE_FOR_2_S,
+        /// In order, 0.3 s after a line without a priority, from which on it discards what it reads.
+        AT_A_LINE_WITHOUT_PRIORITY
+    }
+
+    /// @param withoutPriorityEvery how rare such messages are, of all Devices but the first; 0 for none
+    record Traits(Closing closing, int withoutPriorityEvery, boolean shareConnections) {
+        static final Traits USUAL = new Traits(Closing.IN_ORDER, 0, true);
+
+        static Traits random(RandomGenerator random) {
+            // A strict parser needs further traffic to convict a message, so it has scenarios of its own.
+            var closing = Closing.values()[Math.max(0, random.nextInt(-3, Closing.values().length - 1))];
+            return new Traits(closing, List.of(0, 0, 1, 7).get(random.nextInt(4)), random.nextInt(5) > 0);
+        }
     }
 
     static SimulatedSetup random(RandomGenerator random) {
@@ -50,7 +75,8 @@ record SimulatedSetup(
                 random.nextInt(4) == 0,
                 1 + random.nextInt(3),
                 random.nextBoolean() ? 1500 : 8000,
-                CONFIRM_TIMEOUT_MILLIS);
+                CONFIRM_TIMEOUT_MILLIS,
+                Traits.random(random));
     }
 
     boolean hasSpool() {
@@ -60,15 +86,15 @@ record SimulatedSetup(
     ListenerSettings listener(Transport current) {
         var confirmed = "resend: " + (resend ? "on" : "off") + ", messages: {resend_window: " + WINDOW_BYTES
                 + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + confirmTimeoutMillis
-                + "ms";
+                + "ms" + (traits.closing == Closing.WHEN_IDLE_FOR_2_S ? ", director_idle_timeout: 2s" : "");
         var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: 3s}, session: "
                 + (spread ? "none" : "source");
         var yaml = switch (current) {
             case UDP -> udp;
             case UDP_TO_TCP -> udp + ", director_protocol: tcp, " + confirmed + "}";
             case TCP ->
-                "protocol: tcp, framing: lf, spread: " + spread + ", " + confirmed + ", queue_size: " + queueBytes
-                        + "B}";
+                "protocol: tcp, framing: lf, spread: " + spread + ", share_connections: " + traits.shareConnections
+                        + ", " + confirmed + ", queue_size: " + queueBytes + "B}";
         };
         return PARSED.computeIfAbsent(
                 yaml + (hasSpool() ? ", spool: {}" : ""),

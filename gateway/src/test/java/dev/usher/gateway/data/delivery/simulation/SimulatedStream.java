@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.state.CloseJudge;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,9 @@ final class SimulatedStream implements StreamSocket {
     private boolean endArrived;
     private boolean halfClosedAtDirector;
     private boolean closedAtDirector;
+    private boolean parserFailed;
+    private boolean closesLate;
+    private long lastReadMillis;
 
     SimulatedStream(
             SimulatedWorld world,
@@ -62,6 +66,8 @@ final class SimulatedStream implements StreamSocket {
             if (!hasCollector) {
                 world.time.after(director.retryMillis, this::closeAtDirector);
             }
+            director.connections++;
+            watchIdleness();
             listener.onConnected();
         });
     }
@@ -78,6 +84,8 @@ final class SimulatedStream implements StreamSocket {
                 start = end + 1;
             }
         }
+
+        checkCompany();
         data.release();
         int count = written.size();
         world.time.after(1, () -> {
@@ -89,6 +97,14 @@ final class SimulatedStream implements StreamSocket {
                 serve();
             }
         });
+    }
+
+    private void checkCompany() {
+        var odd = written.stream().filter(each -> !each.hasPriority).findAny().orElse(null);
+        MessageAudit.require(
+                odd == null || written.stream().noneMatch(each -> each.hasPriority && each.device != odd.device),
+                "shares a connection with another Device's line without a priority",
+                written);
     }
 
     /// What one connection carries is what one failure repeats. A batch counts with its objects.
@@ -104,6 +120,7 @@ final class SimulatedStream implements StreamSocket {
     @Override
     public void endOutput(Runnable then) {
         outputEnded = true;
+        closesLate = health.endpoint.judge().standing().manner() == CloseJudge.Manner.LATE;
         world.time.after(1, () -> {
             endArrived = true;
             toGateway(() -> endAcknowledged = true);
@@ -113,14 +130,15 @@ final class SimulatedStream implements StreamSocket {
     }
 
     @Override
-    public boolean probe() {
-        world.time.after(1, () -> {
-            if (closedAtDirector) {
-                sendReset();
-            }
-        });
-        return true;
+    public void flush() {}
+
+    @Override
+    public long unsentNanos(long nowNanos) {
+        return 0;
     }
+
+    @Override
+    public void urge() {}
 
     @Override
     public void close() {
@@ -132,10 +150,10 @@ final class SimulatedStream implements StreamSocket {
             endOutput(() -> {});
         }
         for (var message : written) {
-            if (halfClosedAtDirector || !inputEnded) {
+            if (!inputEnded && !wasReset) {
                 health.doubt(message, false, false);
             }
-            if (health.looksSerial && health.endpoint.hold().isTrusted()) {
+            if (health.endpoint.judge().standing().manner() == CloseJudge.Manner.ONE_AT_A_TIME) {
                 world.audit.allowLoss(message, GuaranteeException.SERIAL_DIRECTOR);
             }
         }
@@ -147,8 +165,12 @@ final class SimulatedStream implements StreamSocket {
             closed = true;
             world.note("reset with", written);
             written.forEach(world.audit::onFailureShown);
+            if (closesLate) {
+                world.audit.allowOvertaking(written::contains, GuaranteeException.SLOW_CLOSES);
+            }
             world.audit.allowOvertaking(
-                    each -> each.sends >= 3 && written.contains(each), GuaranteeException.SUSPECT_MESSAGES);
+                    each -> each.sends >= (each.hasPriority ? 3 : 2) && written.contains(each),
+                    GuaranteeException.SUSPECT_MESSAGES);
             world.time.after(1, this::closeAtDirector);
         }
     }
@@ -161,16 +183,6 @@ final class SimulatedStream implements StreamSocket {
     @Override
     public boolean isWritable() {
         return !closed && written.size() - consumed < UNREAD_MAX;
-    }
-
-    @Override
-    public boolean isFinished() {
-        return closed || inputEnded && outputEnded;
-    }
-
-    @Override
-    public boolean canProbe() {
-        return true;
     }
 
     @Override
@@ -189,16 +201,62 @@ final class SimulatedStream implements StreamSocket {
     void serve() {
         if (!hasCollector || director.reads()) {
             consume(hasCollector);
-            if (hasCollector && endArrived) {
-                closeAtDirector();
+            if (hasCollector && endArrived && !parserFailed) {
+                closeAsUsual();
             }
         }
     }
 
+    private void closeAsUsual() {
+        var closing = world.setup.traits().closing();
+        if (closing == SimulatedSetup.Closing.BY_RESET) {
+            sendReset();
+        }
+        if (closing == SimulatedSetup.Closing.A_SECOND_LATE) {
+            world.time.after(1000, this::closeAtDirector);
+        } else {
+            closeAtDirector();
+        }
+    }
+
+    private void watchIdleness() {
+        var closing = world.setup.traits().closing();
+        long since = world.time.millis();
+        lastReadMillis = since;
+        boolean knewTimeout = health.endpoint.judge().standing().askByNanos() < 5e9;
+        if (hasCollector
+                && (closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_5_S
+                        || closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_2_S)) {
+            world.time.after(closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_5_S ? 5000 : 2000, () -> {
+                if (lastReadMillis == since && director.reads()) {
+                    // The gateway has yet to learn the timeout, and asks later on a connection that is not shared.
+                    if (!closedAtDirector && hasMessages() && !knewTimeout) {
+                        world.audit.allowResends();
+                    }
+                    closeAtDirector();
+                }
+            });
+        }
+    }
+
+    private boolean parses(MessageAudit.Message message) {
+        if (!parserFailed
+                && !message.hasPriority
+                && world.setup.traits().closing() == SimulatedSetup.Closing.AT_A_LINE_WITHOUT_PRIORITY) {
+            parserFailed = true;
+            world.time.after(300, this::closeAtDirector);
+        }
+        return !parserFailed;
+    }
+
     private void consume(boolean read) {
         boolean wasFull = !isWritable();
+        if (read && consumed < arrived) {
+            watchIdleness();
+        }
         while (consumed < arrived) {
-            world.audit.onArrived(written.get(consumed++), read);
+            var message = written.get(consumed++);
+            world.audit.onArrived(message, read && parses(message));
         }
         if (wasFull) {
             toGateway(listener::onWritable);

@@ -5,11 +5,11 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.BatchOrigins;
 import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.data.delivery.MessageShape;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SpoolOverflow;
 import dev.usher.gateway.data.delivery.SpoolTurn;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
-import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -33,7 +33,7 @@ final class SimulatedTcpListener extends SimulatedListener {
                 .filter(each -> each.device == device && each.open)
                 .findAny()
                 .orElseGet(() -> new Inbound(device));
-        if (connection.pressure() == BacklogOwner.Pressure.NONE) {
+        if (!connection.isFull()) {
             connection.read(Math.min(messages, 25));
         }
         if (world.random.nextInt(8) == 0) {
@@ -94,7 +94,7 @@ final class SimulatedTcpListener extends SimulatedListener {
         private final IpAddress source;
         private final SimulatedRoutes.Selector directors = process.routes.new Selector();
         private final MessageAccounting accounting = new MessageAccounting(process.counters, directors);
-        private final TimeoutClock clock = new TimeoutClock(world.time.nanos());
+
         private final ConnectionOrder.Place place;
         private final SyslogBacklogs backlogs;
         private boolean open = true;
@@ -125,21 +125,21 @@ final class SimulatedTcpListener extends SimulatedListener {
         void read(int messages) {
             backlogs.chooseReceivers();
             for (int i = 0; i < messages; i++) {
-                var bytes = world.audit.receive(device).bytes();
-                backlogs.nextQueue()
-                        .append(1, bytes.length + 1, 24, false)
-                        .writeBytes(bytes)
-                        .writeByte('\n');
+                var message = world.audit.receive(device);
+                var bytes = message.bytes();
+                var queue = backlogs.nextQueue();
+                queue.append(1, bytes.length + 1, 24, false).writeBytes(bytes).writeByte('\n');
+                queue.onAppended(message.hasPriority ? MessageShape.USUAL : MessageShape.WITHOUT_PRIORITY);
             }
             accounting.count(Outcome.RECEIVED, messages);
             backlogs.advance();
         }
 
         void runPeriodicTasks() {
-            clock.tick(world.time.nanos());
+
             if (open) {
                 if (!backlogs.isSpoolFull()) {
-                    place.onStillOpen(pressure() == BacklogOwner.Pressure.NONE);
+                    place.onStillOpen(!isFull(), true);
                 }
                 backlogs.update();
             }
@@ -171,14 +171,9 @@ final class SimulatedTcpListener extends SimulatedListener {
         public void onQueueChanged() {
             if (!open && backlogs.isFinished()) {
                 end();
-            } else if (!open && backlogs.isIdle()) {
+            } else if (!open && backlogs.waitingBytes() == 0) {
                 place.leave();
             }
-        }
-
-        @Override
-        public TimeoutClock clock() {
-            return clock;
         }
 
         @Override
@@ -186,11 +181,8 @@ final class SimulatedTcpListener extends SimulatedListener {
             return BatchOrigins.ofConnection(new SpoolOrigin(source, 1, source, 1, "", ""));
         }
 
-        @Override
-        public BacklogOwner.Pressure pressure() {
-            return backlogs.waitingBytes() >= syslog().queueBytes()
-                    ? BacklogOwner.Pressure.FULL
-                    : BacklogOwner.Pressure.NONE;
+        boolean isFull() {
+            return backlogs.waitingBytes() >= syslog().queueBytes();
         }
 
         @Override

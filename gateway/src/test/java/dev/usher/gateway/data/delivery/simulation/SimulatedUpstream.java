@@ -3,8 +3,10 @@ package dev.usher.gateway.data.delivery.simulation;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.EmptyConnections;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
@@ -13,6 +15,8 @@ import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the syslog code simulated connections, timers and memory.
 record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, DirectorSelector directors)
@@ -71,10 +75,28 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     }
 
     @Override
-    public void checkHold(EndpointHealth endpoint) {
-        if (endpoint.hold().want(nowNanos())) {
-            new HoldCheck(endpoint.hold(), settings, new OfHoldCheck(this, endpoint)).start();
-        }
+    public void keepJudge(EndpointHealth endpoint) {
+        EmptyConnections.keep(endpoint, () -> new OfJudge(this, endpoint));
+    }
+
+    @Override
+    public Executor eventLoop() {
+        return process.eventLoop;
+    }
+
+    @Override
+    public DirectorConnections connections() {
+        return process.connections;
+    }
+
+    @Override
+    public boolean mayShareConnections() {
+        return true;
+    }
+
+    @Override
+    public double memoryFill() {
+        return 0;
     }
 
     @Override
@@ -93,7 +115,7 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     }
 
     @Override
-    public void onMessagesSuspect(EndpointHealth endpoint) {
+    public void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets) {
         process.world.note("suspect at", endpoint);
         process.world.audit.allowCountedLosses();
     }
@@ -125,7 +147,8 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
         throw new AssertionError("internal error: " + error, error);
     }
 
-    private record OfHoldCheck(SimulatedUpstream upstream, EndpointHealth endpoint) implements HoldCheck.Environment {
+    private record OfJudge(SimulatedUpstream upstream, EndpointHealth endpoint)
+            implements EmptyConnections.Environment {
         @Override
         public long nowNanos() {
             return upstream.nowNanos();
@@ -147,10 +170,23 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
         }
 
         @Override
-        public void warn(String predicate) {
-            upstream.process.world.note(predicate, endpoint);
-            var health = upstream.process.routes.of(endpoint);
-            health.looksSerial = upstream.process.world.time.millis() - health.director.changedMillis < 5;
+        public Executor eventLoop() {
+            return upstream.eventLoop();
+        }
+
+        @Override
+        public SyslogSettings settings() {
+            return upstream.settings;
+        }
+
+        @Override
+        public DirectorSelector directors() {
+            return upstream.directors;
+        }
+
+        @Override
+        public boolean hasSpool() {
+            return upstream.process.world.setup.hasSpool();
         }
 
         @Override

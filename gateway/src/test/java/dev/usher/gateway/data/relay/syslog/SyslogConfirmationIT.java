@@ -1,13 +1,11 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.expect;
 import static dev.usher.gateway.testkit.Sockets.readToEnd;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -17,10 +15,8 @@ import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors that end their output first, and pauses of either side. The gateway takes the Directors in turn.
@@ -35,72 +31,20 @@ class SyslogConfirmationIT {
         second.close();
     }
 
+    /// nginx and `docker-proxy` pass the close of their collector on in this way, and discard what follows.
     @ParameterizedTest
     @ValueSource(strings = {"<13>a\n", "5 <13>a"})
-    void aDirectorThatEndsItsOutputAndReadsOnHasConfirmed(String message) throws IOException {
-        time.setSpeed(4);
+    void aDirectorThatEndsItsOutputUnaskedHasNotConfirmed(String message) throws IOException {
         try (var gateway = gateway("");
                 var device = connect(gateway.port())) {
             write(device, message);
-            try (var connection = first.accept()) {
-                await("it is written", () -> gateway.messages(Outcome.RELAYED) == 1);
-                connection.shutdownOutput();
-                assertThat(readToEnd(connection)).isEqualTo(message);
-            }
-            write(device, message.replace('a', 'b'));
-            device.shutdownOutput();
-
-            assertThat(first.readNextConnection()).isEqualTo(message.replace('a', 'b'));
-            assertNothingFailed(gateway);
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
-        }
-    }
-
-    @Test
-    void whatADirectorCouldNotConfirmIsCountedIfItDiesLater() throws IOException {
-        time.setSpeed(4);
-        try (var gateway = gateway("");
-                var device = connect(gateway.port())) {
-            write(device, "a\nb\n");
             var connection = first.accept();
-            expect(connection, "a\n");
+            expect(connection, message);
+
             connection.shutdownOutput();
-            await("the gateway has left it", () -> gateway.ledger().waiting() == 0);
-            device.shutdownOutput();
-            assertNothingFailed(gateway);
 
-            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
-
-            await("both are counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 2);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, 2", "true, 0"})
-    @Tag("full")
-    void onlyAConfirmationShowsThatAHealthyDirectorReadsOn(boolean confirmsLater, int possiblyLost) throws IOException {
-        try (var gateway = gateway(", messages: {confirm_timeout: 4s}");
-                var device = connect(gateway.port())) {
-            write(device, "a\nb\n");
-            var connection = first.accept();
-            expect(connection, "a\n");
-            connection.shutdownOutput();
-            await("the gateway has left it", () -> gateway.ledger().waiting() == 0);
-            write(device, confirmsLater ? "c\n" : "");
-            device.shutdownOutput();
-            if (confirmsLater) {
-                assertThat(first.readNextConnection()).isEqualTo("c\n");
-            }
-            assertNothingFailed(gateway);
-            time.setSpeed(2);
-            for (int tick = 0; tick < 30; tick++) {
-                letEventLoopRun(gateway, 100);
-            }
-
-            gateway.markDown("director-1", RejectionCause.DIRECTOR_RESET);
-            letEventLoopRun(gateway, 200);
-
-            await("the count is " + possiblyLost, () -> gateway.messages(Outcome.POSSIBLY_LOST) == possiblyLost);
+            assertThat(second.readNextConnection()).isEqualTo(message);
+            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isOne();
         }
     }
 
@@ -142,12 +86,6 @@ class SyslogConfirmationIT {
         gateway.awaitReauthorised();
         ConnectionFaults.pause(Duration.ofMillis(millis));
         gateway.awaitReauthorised();
-    }
-
-    private static void assertNothingFailed(TestGateway gateway) {
-        assertThat(gateway.logEntry(0).retries()).isZero();
-        assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
-        assertThat(gateway.directorState("director-1").failures()).isZero();
     }
 
     private TestGateway gateway(String settings) {

@@ -4,6 +4,7 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -140,7 +141,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
     @Tag("soak")
     void aCollectorThatSoonAsksItsSendersToLeaveStaysInRotation() throws IOException {
         first.serve(socket -> first.collectAndAskToLeave(socket, Duration.ofMillis(1500)));
-        try (var gateway = alone("")) {
+        try (var gateway = alone(", messages: {director_idle_timeout: 3s}")) {
             sendOneByOne(gateway, 10);
 
             assertThat(first.lines).as("only the first may come again").hasSizeBetween(10, 11);
@@ -257,10 +258,9 @@ class SyslogHoldCostIT extends HoldCheckScenario {
         try (var gateway = options("").ticker(time).start()) {
             send(gateway, "a\n");
 
-            var hold = endpoint(gateway).hold();
-            await("the test is over", () -> hold.isTrusted() || hold.unansweredNanos(time.nanos()) > 4e9);
-
-            assertThat(hold.isTrusted()).isFalse();
+            long begin = time.nanos();
+            await("the test is over", () -> time.nanos() - begin > 4e9);
+            assertThat(endpoint(gateway).judge().standing().manner()).isNotEqualTo(CloseJudge.Manner.ONE_AT_A_TIME);
             gateway.dataPlane().cutAll().join();
         } finally {
             over.complete(null);

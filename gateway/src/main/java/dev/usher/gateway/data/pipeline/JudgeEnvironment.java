@@ -2,8 +2,9 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.delivery.HoldCheck;
+import dev.usher.gateway.data.delivery.EmptyConnections;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
@@ -14,22 +15,22 @@ import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a [HoldCheck] what it needs of the gateway. *Confined to one event loop.*
+/// Gives [EmptyConnections] what it needs of the gateway. *Confined to one event loop.*
 ///
 /// @param directors not that of a connection, which a reload may route elsewhere
 /// @param lastConnector for closes that are pending when the endpoint is removed
-/// @param routes those of the listener when the check began
-record HoldCheckEnvironment(
+/// @param routes those of the listener when this was made
+record JudgeEnvironment(
         DirectorDialer dialer,
         EndpointHealth endpoint,
         ServiceDirectorSelector directors,
         UpstreamEndpoint lastConnector,
         List<RoutingRule> routes)
-        implements HoldCheck.Environment {
-    private static final System.Logger LOG = System.getLogger(HoldCheckEnvironment.class.getName());
+        implements EmptyConnections.Environment {
 
     static List<RoutingRule> routesOf(ListenerContext listener) {
         var policy = listener.policy();
@@ -65,8 +66,18 @@ record HoldCheckEnvironment(
     }
 
     @Override
-    public void warn(String predicate) {
-        LOG.log(System.Logger.Level.WARNING, "director {0} {1}", endpoint.director(), predicate);
+    public Executor eventLoop() {
+        return dialer.state().eventLoop;
+    }
+
+    @Override
+    public SyslogSettings settings() {
+        return Objects.requireNonNull(dialer.settings().protocol().syslog());
+    }
+
+    @Override
+    public boolean hasSpool() {
+        return dialer.listener().spool != null;
     }
 
     @Override

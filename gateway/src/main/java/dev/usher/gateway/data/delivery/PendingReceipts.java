@@ -1,36 +1,34 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.HoldStatus;
 import dev.usher.gateway.data.state.InFlightSlot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The connections of one [SyslogBacklog] that their Director has closed in order, with their messages, until its
-/// [HoldStatus] says whether the close was a confirmation. The backlog limits their bytes. *Confined to one event
-/// loop.*
-final class PendingCloses {
+/// The transfers of one [SyslogBacklog] that their Director seems to have read, with their messages, until that is
+/// certain. The backlog limits their bytes. *Confined to one event loop.*
+final class PendingReceipts {
     /// The oldest first.
     private final List<Entry> entries = new ArrayList<>(0);
 
     private long bytes;
 
-    /// @param slot makes a drain wait for the verdict
-    record Entry(InFlightSlot slot, HoldStatus.Close close, MessageQueue.Batches batches) {
+    /// @param slot makes a drain wait for the receipt
+    record Entry(InFlightSlot slot, Transfer transfer, long readNanos, MessageQueue.Batches batches) {
         EndpointHealth endpoint() {
             return slot.endpoint();
         }
 
         void confirm(MessageQueue queue) {
             queue.forget(batches);
-            endpoint().recordSuccess();
-            endpoint().hold().onTaken(close.closedNanos());
+            endpoint().recordConfirmation(readNanos);
+            transfer.leave();
             slot.release(false);
         }
 
-        HoldStatus.Verdict verdict() {
-            return endpoint().hold().judge(close);
+        boolean hasFailed() {
+            return transfer.state() == Transfer.State.FAILED;
         }
     }
 
@@ -54,22 +52,33 @@ final class PendingCloses {
 
     /// Removes those that are confirmed.
     ///
-    /// @param bytesMax beyond this, a close needs no more time: that its Director has since taken more messages on
-    ///     another connection, and still holds the empty one, shows as much
-    List<Entry> takeConfirmed(long bytesMax) {
-        var confirmed = take(entry -> entry.verdict() == HoldStatus.Verdict.CONFIRMED);
-        while (bytes > bytesMax && entries.size() > 1 && isSuperseded(entries.get(0), entries.get(1))) {
+    /// @param bytesMax beyond this, a transfer needs no more time: that its Director has since read another one,
+    ///     and still works, shows as much
+    List<Entry> takeConfirmed(long bytesMax, Receipt receipt) {
+        var confirmed = take(entry -> entry.transfer.state() == Transfer.State.CONFIRMED);
+        while (bytes > bytesMax && entries.size() > 1 && isSuperseded(entries.get(0), entries.get(1), receipt)) {
             bytes -= entries.getFirst().batches.bytes();
             confirmed.add(entries.removeFirst());
         }
         return confirmed;
     }
 
-    private static boolean isSuperseded(Entry earlier, Entry later) {
-        // In this order, so that a break between the two questions is seen.
+    private static boolean isSuperseded(Entry earlier, Entry later, Receipt receipt) {
         return later.endpoint().equals(earlier.endpoint())
-                && earlier.endpoint().hold().holds()
-                && earlier.verdict() != HoldStatus.Verdict.REFUTED;
+                && receipt.isGivenBy(earlier.endpoint())
+                && earlier.transfer.state() == Transfer.State.READ
+                && later.transfer.state() == Transfer.State.READ;
+    }
+
+    /// Removes the first that has failed, and what its Director has got since, which would overtake that.
+    List<Entry> takeFailed() {
+        for (var first : entries) {
+            if (first.hasFailed()) {
+                return take(entry ->
+                        entry.endpoint().equals(first.endpoint()) && entries.indexOf(entry) >= entries.indexOf(first));
+            }
+        }
+        return List.of();
     }
 
     /// Removes those that pass `test`, and returns them, the oldest first.
@@ -93,6 +102,7 @@ final class PendingCloses {
     static void resend(List<Entry> taken, MessageQueue queue) {
         for (var entry : taken.reversed()) {
             entry.slot.release(false);
+            entry.transfer.leave();
             queue.resend(entry.batches);
         }
     }
