@@ -18,7 +18,7 @@ public final class FlagGroups {
     private static final List<Job> GATEWAY_JOBS = List.of(
             new Job("Senders", "--listen --protocol --allow --ingest"),
             new Job("TLS from senders", "--tls-certificate --tls-key --tls-client-ca"),
-            new Job("Directors", "--to --discover --director-protocol --hash-on"),
+            new Job("Directors", "--to --discover --director-protocol --director-framing --hash-on"),
             new Job("TLS to Directors", "--to-tls --to-ca --to-server-name"),
             new Job("Requests to Directors", "--to-host --to-header --response-timeout"),
             new Job("Health checks", "--health-check --health-path --health-port"),

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a gateway until SIGTERM or Ctrl-C; requests in flight may then finish.",
             "Changes of FILE are applied automatically, and on SIGHUP.",
-            "Without a file: usher gateway --listen :4318 --to host-1:4318,host-2:4318"
+            "Without a file: usher gateway --listen :4318 --to host-1:4318,host-2:4318",
+            "For syslog by TCP, add: --protocol syslog --director-framing lf"
         })
 final class GatewayCommand extends BaseCommand {
 

@@ -47,6 +47,7 @@ final class GatewayFlags {
             Map.entry("headers.set", "--to-header"),
             Map.entry("path_prefix", "--to"),
             Map.entry("match.ingest", "--ingest"),
+            Map.entry("director_framing", "--director-framing"),
             Map.entry("hash_on", "--hash-on"),
             Map.entry("sources", "--allow"),
             Map.entry("health.path", "--health-path"),
@@ -96,6 +97,13 @@ final class GatewayFlags {
             paramLabel = "PROTOCOL",
             description = "With --protocol udp: udp (default), or tcp to send each datagram on as a syslog line.")
     private @Nullable DirectorProtocol directorProtocol;
+
+    @Option(
+            names = "--director-framing",
+            paramLabel = "FRAMING",
+            description = "How Directors get syslog by TCP: lf (default for UDP senders), octet_counted, or"
+                    + " as_received (only for TCP senders, and their default).")
+    private @Nullable String directorFraming;
 
     @Option(
             names = "--allow",
@@ -281,6 +289,10 @@ final class GatewayFlags {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: udp with --director-protocol)");
         }
+        if (directorFraming != null && protocol != ListenerKind.SYSLOG && directorProtocol != DirectorProtocol.TCP) {
+            throw new IllegalArgumentException("--director-framing: " + directorFraming
+                    + " (expected: together with --protocol syslog, or with --protocol udp --director-protocol tcp)");
+        }
         if ((isUdp() && listensWithTls()) || (sendsDatagrams() && connectsWithTls())) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " with a TLS flag (expected: no TLS with datagrams)");
@@ -322,6 +334,9 @@ final class GatewayFlags {
                         });
         if (directorProtocol == DirectorProtocol.TCP) {
             listener.put("director_protocol", "tcp");
+        }
+        if (directorFraming != null) {
+            listener.put("director_framing", directorFraming);
         }
         if (spool.folder != null) {
             listener.put("spool", spool.settings());

@@ -46,6 +46,10 @@ class TypedFlagsTest {
             GATEWAY --spool data 10GiB | --spool DIR --spool-size
             GATEWAY --spool-size 10GiB | --spool-size: 10GiB (expected: together with --spool
             GATEWAY --spool data --spool-size 10GB | --spool-size: "10GB": GB can mean
+            GATEWAY --director-framing crlf | octet_counted
+            gateway --print --listen :1 --to 127.0.0.1:2 --director-framing lf | --protocol syslog
+            gateway --print --listen :1 --to 127.0.0.1:2 --protocol udp --director-framing lf | --director-protocol tcp
+            gateway --print --listen :1 --to 127.0.0.1:2 --protocol udp --director-protocol tcp --director-framing as_received | --director-framing: as_received (expected: lf, octet_counted)
             GATEWAY --to-tls false | a switch takes no value
             spool export a.yaml --to 127.0.0.1:514 | (expected: a file
             token new a --name b | only one of them
@@ -58,6 +62,14 @@ class TypedFlagsTest {
             """)
     void aMistakenValueIsRefusedWithTheRightForm(String typed, String advice) {
         assertThat(run(typed).failed(2)).contains(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"syslog, lf", "syslog, as_received", "udp --director-protocol tcp, octet_counted"})
+    void syslogHasAFramingForDirectors(String protocol, String framing) {
+        assertThat(run(GATEWAY.replace("syslog", protocol) + " --director-framing " + framing)
+                        .ok())
+                .contains("director_framing: " + framing);
     }
 
     @Test
