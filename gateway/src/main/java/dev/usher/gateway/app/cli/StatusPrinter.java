@@ -56,11 +56,18 @@ final class StatusPrinter {
                 ? "Note"
                 : state.replace('_', ' ').toUpperCase(Locale.ROOT);
         var head = label + "  " + finding.getString("text") + where;
-        var next = finding.getString("next_step")
-                + (finding.getValue("sender") instanceof String sender && finding.getValue("director") == null
-                        ? " See: usher explain --refused --source " + sender
-                        : "");
+        var next = finding.getString("next_step") + aboutSender(finding);
         return next.isEmpty() ? List.of(head) : List.of(head, "  " + next);
+    }
+
+    private static String aboutSender(JsonObject finding) {
+        if (!(finding.getValue("sender") instanceof String sender)) {
+            return "";
+        }
+        if (finding.getValue("director") == null) {
+            return " See: usher explain --refused --source " + sender;
+        }
+        return finding.getString("unit").equals("messages") ? " The Device is " + sender + "." : "";
     }
 
     /// Those with findings come first, and then the busiest.

@@ -62,7 +62,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
             var words = new Finding.Words(
                     "the spool of " + listener.name() + " is being replayed",
                     messages + " left" + (toEmpty == null ? "" : ", for about " + FigureFormat.time(toEmpty)),
-                    "");
+                    listener.lastSuspect().map(SuspectMessages::nextStep).orElse(""));
             return new Finding(
                     Finding.State.SPOOLING,
                     Finding.Severity.ACTIVE,
@@ -121,13 +121,24 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
 
     private Finding.Words words(String effect) {
         if (!down.isEmpty()) {
-            return new Finding.Words("no Director left for " + listener.name(), effect, TroubleWords.BRING_BACK);
+            var ejected = down.stream()
+                    .flatMap(each -> each.out().stream())
+                    .filter(ClusterFigures::isEjected)
+                    .findFirst();
+            return new Finding.Words(
+                    "no Director left for " + listener.name(),
+                    effect,
+                    ejected.map(ClusterFigures::nextStep).orElse(TroubleWords.BRING_BACK));
         }
-        var nextStep = obstacle()
+        var ofObstacle = obstacle()
                 .map(each -> each.director()
                         + (each.closesConnections()
-                                ? " closes new connections: raise its limit, such as max-connections() of syslog-ng."
+                                ? " closes new connections: raise its limit, such as max-connections() of syslog-ng,"
+                                        + " to ten for each listener and gateway, plus one for each Device that shares none."
                                 : " does not answer: check whether it hangs or is overloaded."));
+        var nextStep = Stream.concat(
+                        ofObstacle.stream(), listener.lastSuspect().map(SuspectMessages::nextStep).stream())
+                .reduce((one, other) -> one + " " + other);
         return new Finding.Words(
                 "Directors of " + listener.name() + " have not caught up",
                 effect,
@@ -142,11 +153,11 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
 
     private Finding.Subject subject(List<ClusterName> otherwise) {
         var director = down.stream()
-                .flatMap(each -> each.directors().stream())
+                .flatMap(each -> each.out().stream())
                 .map(DirectorStatus::director)
                 .findFirst()
                 .or(() -> obstacle().map(ListenerFigures.Obstacle::director));
-        return new Finding.Subject(
+        var subject = new Finding.Subject(
                 listener.name(),
                 down.isEmpty()
                         ? otherwise
@@ -154,6 +165,10 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
                 null,
                 null,
                 director.orElse(null));
+        return listener.lastSuspect()
+                .filter(_ -> down.isEmpty())
+                .map(each -> each.namedIn(subject))
+                .orElse(subject);
     }
 
     /// By the growth of `level` since it last fell or was 0; null if it has not grown.

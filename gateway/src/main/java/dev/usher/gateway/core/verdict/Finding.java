@@ -32,7 +32,7 @@ public record Finding(
         DIRECTORS_OUT,
         /// A gateway on the store gives no current figures.
         STALE,
-        /// Nothing would show that a Director is gone.
+        /// Nothing would show that a Director is gone, or its closes confirm syslog poorly.
         UNCHECKED,
         ALL_DELIVERED
     }

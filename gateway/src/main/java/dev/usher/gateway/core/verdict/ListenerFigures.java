@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The last minute of one listener. *Immutable.*
@@ -43,7 +45,8 @@ public record ListenerFigures(
             Map<ClusterName, Double> held,
             long waiting,
             long spoolBytes,
-            @Nullable Obstacle obstacle) {
+            @Nullable Obstacle obstacle,
+            @Nullable SuspectMessages suspect) {
         /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
         public Step blaming(ClusterName cluster) {
             return withTroubles(each -> each.cluster() == null ? each.at(cluster) : each);
@@ -53,7 +56,7 @@ public record ListenerFigures(
             var changed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach(
                     (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
-            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle);
+            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle, suspect);
         }
     }
 
@@ -64,6 +67,12 @@ public record ListenerFigures(
     /// For one second.
     public ListenerFlow presentFlow() {
         return flowOf(last(PRESENT_STEPS)).times(1 / secondsOf(last(PRESENT_STEPS)));
+    }
+
+    Optional<SuspectMessages> lastSuspect() {
+        return steps.reversed().stream()
+                .flatMap(step -> Stream.ofNullable(step.suspect()))
+                .findFirst();
     }
 
     static ListenerFlow flowOf(List<Step> some) {

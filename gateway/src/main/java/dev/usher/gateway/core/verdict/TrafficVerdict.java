@@ -3,13 +3,17 @@ package dev.usher.gateway.core.verdict;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Answers "is anything being lost?" for one gateway. *Stateless.*
 public final class TrafficVerdict {
+    private static final int REASONS_MAX = 3;
+
     private TrafficVerdict() {}
 
     /// The findings, worst first. If none needs attention, the first says that all is delivered.
@@ -52,6 +56,8 @@ public final class TrafficVerdict {
                 .forEach(spool -> findings.add(BacklogFindings.ofUnusable(
                         spool, new Finding.Subject(spool.listener(), List.of(), null, null, null), 0)));
         clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));
+        clusters.forEach(each ->
+                each.unusualCloses().forEach((close, directors) -> findings.add(close.note(each.name(), directors))));
         findings.sort(Finding.WORST_FIRST);
         if (findings.stream().noneMatch(Finding::needsAttention)) {
             findings.addFirst(allDelivered(deliveredBy(listeners)));
@@ -123,17 +129,14 @@ public final class TrafficVerdict {
                     effect,
                     "If this lasts over 30 s, read the logs of its Directors.");
         }
-        var first = out.getFirst();
         var cause = "%s of %s Directors of %s %s out"
                 .formatted(out.size(), cluster.directors().size(), cluster.name(), out.size() == 1 ? "is" : "are");
-        var detail = first.rotation().detail().isEmpty()
-                ? first.reason()
-                : first.rotation().detail();
+        var named =
+                Stream.concat(Stream.of(out.getFirst()), out.stream().skip(1).filter(ClusterFigures::isEjected));
+        var byReason = new LinkedHashMap<String, String>();
+        named.forEach(each -> byReason.putIfAbsent(each.reason(), ClusterFigures.nextStep(each)));
         return new Finding.Words(
-                cause,
-                effect,
-                (ClusterFigures.isOutOnPurpose(first) ? "When the work is done, return " : "Check ") + first.director()
-                        + " (" + detail + ").");
+                cause, effect, byReason.values().stream().limit(REASONS_MAX).collect(Collectors.joining(" ")));
     }
 
     private static Map<TrafficUnit, Double> deliveredBy(List<ListenerFigures> listeners) {

@@ -77,7 +77,8 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
         double rate = now > 0
                 ? now / ListenerFigures.secondsOf(present)
                 : total / ListenerFigures.secondsOf(listener.steps());
-        var words = TroubleWords.of(trouble);
+        var suspect = listener.lastSuspect().filter(_ -> trouble.code().equals(Trouble.POSSIBLY_LOST));
+        var words = suspect.map(TroubleWords::of).orElseGet(() -> TroubleWords.of(trouble, listener));
         var verbs = verbs(trouble);
         var effect = now > 0
                 ? "%s %s a second (%s in the last minute)"
@@ -85,15 +86,16 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                 : "%s %s in the last minute"
                         .formatted(verbs.getLast(), trouble.unit().of(total));
         var sender = minute.sender();
+        var subject = new Finding.Subject(
+                listener.name(),
+                clusters(trouble),
+                trouble.publicCode(),
+                sender == null ? null : sender.toString(),
+                minute.director());
         return new Finding(
                 trouble.lost() ? Finding.State.LOSING : Finding.State.REFUSING,
                 severity(trouble, words.nature(), now),
-                new Finding.Subject(
-                        listener.name(),
-                        clusters(trouble),
-                        trouble.publicCode(),
-                        sender == null ? null : sender.toString(),
-                        minute.director()),
+                suspect.map(each -> each.namedIn(subject)).orElse(subject),
                 new Finding.Words(
                         words.cause(listener.name()),
                         effect,

@@ -29,6 +29,21 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
         return template.replace("%s", listener.value());
     }
 
+    /// With the advice that fits `listener`.
+    static TroubleWords of(Trouble trouble, ListenerFigures listener) {
+        var words = of(trouble);
+        return trouble.code().equals(Trouble.GIVEN_UP) && listener.spool() != null
+                ? new TroubleWords(
+                        words.nature,
+                        words.template,
+                        "Bring a Director back, and check the spool's limits with usher spool status.")
+                : words;
+    }
+
+    static TroubleWords of(SuspectMessages suspect) {
+        return new TroubleWords(Nature.FINAL, "a Director of %s does not take some messages", suspect.nextStep());
+    }
+
     static TroubleWords of(Trouble trouble) {
         var code = trouble.code();
         if (code.startsWith(Trouble.STATUS)) {
@@ -49,7 +64,7 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                 new TroubleWords(
                         Nature.FINAL,
                         "a Director of %s failed before it had surely read everything",
-                        "Give the listener a spool, and leave resend on.");
+                        "Read the logs of the gateway and the Directors. For syslog, use TCP to Directors with resend on.");
             case Trouble.GIVEN_UP ->
                 new TroubleWords(
                         Nature.FINAL,

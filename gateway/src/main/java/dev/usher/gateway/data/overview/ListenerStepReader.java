@@ -4,6 +4,7 @@ import dev.usher.gateway.core.status.LedgerBalance;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.ListenerFlow;
 import dev.usher.gateway.core.verdict.ListenerFlow.Amount;
+import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.observability.ListenerMeters;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Makes one step of a listener from its tally and the growth of its counters. *Not thread-safe.*
 final class ListenerStepReader {
@@ -26,6 +28,8 @@ final class ListenerStepReader {
     private long unexplained;
 
     private double messageBytes;
+    private @Nullable SuspectMessages lastSuspect;
+    private long stepsSinceSuspect;
 
     ListenerStepReader(ListenerMeters meters) {
         this.meters = meters;
@@ -50,7 +54,21 @@ final class ListenerStepReader {
                 Map.copyOf(tally.held),
                 ledger == null ? tally.waitingRequests() : ledger.waiting(),
                 spoolBytes,
-                tally.obstacle);
+                tally.obstacle,
+                suspectOf(tally));
+    }
+
+    /// Suspects are given up some steps after they were seen. That step names them again, for as long as it is shown.
+    private @Nullable SuspectMessages suspectOf(ListenerTally tally) {
+        if (tally.suspect != null) {
+            lastSuspect = tally.suspect;
+            stepsSinceSuspect = 0;
+            return lastSuspect;
+        }
+        stepsSinceSuspect++;
+        boolean lost =
+                tally.troubles.keySet().stream().anyMatch(each -> each.code().equals(Trouble.POSSIBLY_LOST));
+        return lost && stepsSinceSuspect < ListenerFigures.STEPS ? lastSuspect : null;
     }
 
     private static ListenerFlow exchangeFlow(ListenerTally tally) {

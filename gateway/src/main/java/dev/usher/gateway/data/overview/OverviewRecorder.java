@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.status.DirectorStatus;
@@ -16,10 +17,12 @@ import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
+import dev.usher.gateway.core.verdict.UnusualClose;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.FallbackSwitch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,6 +158,7 @@ public final class OverviewRecorder implements GatewayOverview {
                 .map(FallbackSwitch::services)
                 .forEach(each ->
                         fallbacks.put(each.first().cluster(), each.fallback().toString()));
+        var closes = unusualCloses();
         return routed.stream()
                 .flatMap(name -> Stream.ofNullable(snapshot.cluster(name)))
                 .filter(Cluster::enabled)
@@ -162,8 +166,30 @@ public final class OverviewRecorder implements GatewayOverview {
                         cluster.name(),
                         directors.getOrDefault(cluster.name(), List.of()),
                         fallbacks.get(cluster.name()),
-                        cluster.policies().health().check() != HealthSettings.CheckKind.NONE))
+                        cluster.policies().health().check() != HealthSettings.CheckKind.NONE,
+                        closes.getOrDefault(cluster.name(), Map.of())))
                 .toList();
+    }
+
+    private Map<ClusterName, Map<UnusualClose, List<DirectorName>>> unusualCloses() {
+        var closes = new HashMap<ClusterName, Map<UnusualClose, List<DirectorName>>>();
+        for (var director : shared.directorStates().all()) {
+            director.closeManners()
+                    .flatMap(OverviewRecorder::ifUnusual)
+                    .forEach(close -> closes.computeIfAbsent(director.cluster(), _ -> new TreeMap<>())
+                            .computeIfAbsent(close, _ -> new ArrayList<>())
+                            .add(director.name()));
+        }
+        return closes;
+    }
+
+    private static Stream<UnusualClose> ifUnusual(CloseJudge.Manner manner) {
+        return switch (manner) {
+            case IN_ORDER -> Stream.empty();
+            case LATE -> Stream.of(UnusualClose.LATE);
+            case RESET -> Stream.of(UnusualClose.RESET);
+            case ONE_AT_A_TIME -> Stream.of(UnusualClose.ONE_AT_A_TIME);
+        };
     }
 
     @Override

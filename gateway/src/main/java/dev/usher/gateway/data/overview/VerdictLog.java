@@ -15,6 +15,7 @@ final class VerdictLog {
 
     private final BiConsumer<Level, String> log;
     private Set<String> loggedCauses = Set.of();
+    private List<Finding> loggedCloses = List.of();
     private long loggedNanos;
 
     VerdictLog(BiConsumer<Level, String> log) {
@@ -22,6 +23,7 @@ final class VerdictLog {
     }
 
     void onVerdict(List<Finding> findings, long nowNanos) {
+        logNewUnusualCloses(findings);
         var bad = findings.stream().filter(Finding::needsAttention).toList();
         var causes = bad.stream()
                 .map(each -> each.state() + " " + each.words().cause())
@@ -39,5 +41,18 @@ final class VerdictLog {
                         .limit(FINDINGS_MAX)
                         .map(Finding::text)
                         .collect(Collectors.joining("; ", "status: ", more)));
+    }
+
+    private void logNewUnusualCloses(List<Finding> findings) {
+        var closes = findings.stream()
+                .filter(each -> each.state() == Finding.State.UNCHECKED
+                        && each.subject().director() != null)
+                .toList();
+        closes.stream()
+                .filter(each -> !loggedCloses.contains(each))
+                .forEach(each -> log.accept(
+                        Level.INFO,
+                        "status: " + each.text() + ". " + each.words().nextStep()));
+        loggedCloses = closes;
     }
 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
+import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
@@ -45,6 +46,10 @@ class CopyUpstream extends TcpUpstream {
     public boolean isMemoryShort() {
         return queue.isHalfFull();
     }
+
+    /// The Director of a copy is not to blame for what the first target loses.
+    @Override
+    void showInStatus(SuspectMessages suspect) {}
 
     /// Lost copies are only counted: the warning would say that the Device's messages were lost.
     @Override

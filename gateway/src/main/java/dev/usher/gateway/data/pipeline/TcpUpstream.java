@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.EmptyConnections;
@@ -182,8 +183,9 @@ class TcpUpstream implements UpstreamCallbacks {
         listener.rejectionWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: director {1} keeps closing new connections, so messages from {2} wait (expected: a "
-                        + "connection limit at the Director above the number of TCP Devices, as max-connections() of "
-                        + "syslog-ng){3}",
+                        + "connection limit at the Director of ten for each listener and gateway, as max-connections() of "
+                        + "syslog-ng, plus one for each Device with a PROXY header, transparent, resend: off, "
+                        + "share_connections: false or lines without a priority){3}",
                 listener.name,
                 endpoint.director(),
                 sender(),
@@ -192,15 +194,22 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets) {
+        var device = source != null || origin.equals(SpoolOrigin.NONE) ? source : origin.source();
+        showInStatus(new SuspectMessages(endpoint.director().name(), device, countsOctets));
         listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: connections to director {1} keep breaking with some messages from {2}, which wait until "
-                        + "a Director takes others (expected: Directors that read this framing, size and "
+                        + "a Director takes others (expected: Directors that read the framing {4}, their size and "
                         + "source_address){3}",
                 listener.name,
                 endpoint.director(),
                 source == null ? sender() : source,
-                suppressed));
+                suppressed,
+                countsOctets ? "octet_counted" : "lf"));
+    }
+
+    void showInStatus(SuspectMessages suspect) {
+        state.tally(listener.meters.tally).suspect = suspect;
     }
 
     @Override

@@ -200,6 +200,14 @@ public final class DirectorRuntimeState {
                         || !Objects.equals(director.services().get(address.service()), address.port()));
     }
 
+    /// How its services that are in rotation close syslog connections.
+    public Stream<CloseJudge.Manner> closeManners() {
+        return endpoints.values().stream()
+                .filter(endpoint -> passesHealthChecks() && endpoint.ejection() == null)
+                .map(EndpointHealth::confirmedManner)
+                .distinct();
+    }
+
     /// Whether the Director still has `endpoint`.
     public boolean hasEndpoint(EndpointHealth endpoint) {
         return endpoints.containsValue(endpoint);

@@ -28,6 +28,7 @@ public final class EndpointHealth {
     private final AtomicInteger refusedDatagrams = new AtomicInteger();
     private volatile CloseJudge judge = CloseJudge.TRUSTING;
     private volatile @Nullable Long confirmedNanos;
+    private volatile CloseJudge.Manner confirmedManner = CloseJudge.Manner.IN_ORDER;
 
     /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
     public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
@@ -110,9 +111,15 @@ public final class EndpointHealth {
     /// Records that syslog messages which it had read by `nanos` are confirmed.
     public synchronized void recordConfirmation(long nanos) {
         recordSuccess();
+        confirmedManner = judge.standing().manner();
         if (!hasConfirmedAfter(nanos)) {
             confirmedNanos = nanos;
         }
+    }
+
+    /// How it closed at its last confirmation. The judge forgets that between rare messages.
+    CloseJudge.Manner confirmedManner() {
+        return confirmedManner;
     }
 
     public boolean hasConfirmedAfter(long nanos) {

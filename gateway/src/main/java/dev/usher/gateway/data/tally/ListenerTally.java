@@ -6,6 +6,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.core.verdict.Trouble;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,6 +41,9 @@ public final class ListenerTally {
 
     /// The last one that was seen.
     public ListenerFigures.@Nullable Obstacle obstacle;
+
+    /// The last ones that were seen.
+    public @Nullable SuspectMessages suspect;
 
     private final KnownSenders known;
     private @Nullable Crowd crowd;
@@ -157,6 +161,7 @@ public final class ListenerTally {
         refused.add(other.refused.count(), other.refused.bytes());
         lost.add(other.lost.count(), other.lost.bytes());
         obstacle = other.obstacle == null ? obstacle : other.obstacle;
+        suspect = other.suspect == null ? suspect : other.suspect;
         waitingRequests += other.waitingRequests;
     }
 

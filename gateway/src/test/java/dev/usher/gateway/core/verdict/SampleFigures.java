@@ -26,7 +26,7 @@ public final class SampleFigures {
 
     public SampleFigures delivers(int count, int times) {
         steps.addAll(Collections.nCopies(
-                times, new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, null)));
+                times, new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, null, null)));
         return this;
     }
 
@@ -36,17 +36,30 @@ public final class SampleFigures {
         steps.addAll(Collections.nCopies(
                 times,
                 new ListenerFigures.Step(
-                        2, flow(delivered + 40, delivered, trouble.lost() ? 0 : 40), troubles, Map.of(), 0, 0, null)));
+                        2,
+                        flow(delivered + 40, delivered, trouble.lost() ? 0 : 40),
+                        troubles,
+                        Map.of(),
+                        0,
+                        0,
+                        null,
+                        null)));
         return this;
     }
 
     SampleFigures holds(long messages, double fill) {
-        steps.add(new ListenerFigures.Step(2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, null));
+        steps.add(
+                new ListenerFigures.Step(2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, null, null));
+        return this;
+    }
+
+    SampleFigures suspects(SuspectMessages suspect) {
+        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, null, suspect));
         return this;
     }
 
     SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
-        steps.add(new ListenerFigures.Step(2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes, null));
+        steps.add(new ListenerFigures.Step(2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes, null, null));
         spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);
         return this;
     }

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
@@ -10,6 +11,7 @@ import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding.Severity;
 import dev.usher.gateway.core.verdict.Finding.State;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -115,7 +117,7 @@ class TrafficVerdictTest {
     void allDeliveredHasACaveatWithoutHealthChecks() {
         figures.delivers(40, 1);
 
-        assertThat(findings(new ClusterFigures(UP.name(), UP.directors(), null, false)))
+        assertThat(findings(new ClusterFigures(UP.name(), UP.directors(), null, false, Map.of())))
                 .extracting(Finding::state)
                 .containsExactly(State.ALL_DELIVERED, State.UNCHECKED);
     }
@@ -149,6 +151,36 @@ class TrafficVerdictTest {
                 .containsExactly(State.LOSING, State.REFUSING, State.HOLDING, State.DIRECTORS_OUT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"possibly_lost", "given_up"})
+    void aListenerWithASpoolIsNotAdvisedToGetOne(String code) {
+        figures.fails(new Trouble(true, code, TrafficUnit.MESSAGES, null), true, 0, 1)
+                .spools(SpoolBacklog.State.EMPTY, 0, 40);
+
+        assertThat(first(UP).words().nextStep()).doesNotContain("a spool");
+    }
+
+    @Test
+    void theReasonOfAnEjectionIsNotHiddenByOtherDirectorsOrFindings() {
+        figures.holds(1, 0.1);
+        var out = cluster(null, director("a", ExclusionReason.UNHEALTHY), director("b", ExclusionReason.EJECTED));
+
+        assertThat(findings(out))
+                .hasSize(2)
+                .allSatisfy(each -> assertThat(each.words().nextStep()).contains("b (reason of b)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, set director_framing: octet_counted", "true, sent octet_counted"})
+    void suspectsAreNamedWhileTheyWait(boolean countsOctets, String advice) {
+        figures.suspects(new SuspectMessages(new DirectorName("a"), IpAddress.v4(7), countsOctets))
+                .holds(1, 0.1)
+                .holds(1, 0.1);
+
+        assertThat(first(UP).words().nextStep()).contains("Connections to a", advice);
+        assertThat(first(UP).subject().sender()).isEqualTo("0.0.0.7");
+    }
+
     private Finding first(ClusterFigures cluster) {
         return findings(cluster).getFirst();
     }
@@ -158,7 +190,7 @@ class TrafficVerdictTest {
     }
 
     private static ClusterFigures cluster(@Nullable String fallback, DirectorStatus... directors) {
-        return new ClusterFigures(SampleFigures.CLUSTER, List.of(directors), fallback, true);
+        return new ClusterFigures(SampleFigures.CLUSTER, List.of(directors), fallback, true, Map.of());
     }
 
     private static DirectorStatus director(String name, @Nullable ExclusionReason reason) {
@@ -166,8 +198,8 @@ class TrafficVerdictTest {
                 SampleFigures.CLUSTER,
                 new DirectorName(name),
                 reason == null || reason == ExclusionReason.DRAINING,
-                "",
-                "",
+                reason == ExclusionReason.EJECTED ? "ejected" : "",
+                "reason of " + name,
                 0,
                 0,
                 0,

@@ -2,16 +2,39 @@ package dev.usher.gateway.data.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.verdict.ClusterFigures;
 import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
 import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.core.verdict.UnusualClose;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class VerdictLogTest {
+    @Test
+    void anUnusualCloseIsLoggedOncePerChange() {
+        var lines = new ArrayList<String>();
+        var log = new VerdictLog((_, text) -> lines.add(text));
+
+        for (var close : List.of(UnusualClose.ONE_AT_A_TIME, UnusualClose.ONE_AT_A_TIME, UnusualClose.LATE)) {
+            var cluster = new ClusterFigures(
+                    new ClusterName("logs"), List.of(), null, true, Map.of(close, List.of(new DirectorName("a"))));
+            log.onVerdict(TrafficVerdict.of(List.of(), List.of(cluster), List.of()), 0);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.contains("syslog connections to a"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("one at a time", "Use a syslog server"),
+                        line -> assertThat(line).contains("over 0.1 s"));
+    }
+
     @Test
     void aBadVerdictIsLoggedAtItsStartEachMinuteAndAtItsEnd() {
         var lines = new ArrayList<String>();

@@ -1,0 +1,28 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
+import org.jspecify.annotations.Nullable;
+
+/// Syslog messages with which connections to a Director keep breaking. *Immutable.*
+///
+/// @param device null if it is not known
+public record SuspectMessages(
+        DirectorName director, @Nullable IpAddress device, boolean countsOctets) {
+    String nextStep() {
+        return "Connections to " + director + " break with messages of one Device, "
+                + (countsOctets
+                        ? "sent octet_counted: check that it reads this framing, and their size and format."
+                        : "sent by lf: set director_framing: octet_counted if it reads that;"
+                                + " else check their size and format.");
+    }
+
+    Finding.Subject namedIn(Finding.Subject subject) {
+        return new Finding.Subject(
+                subject.listener(),
+                subject.clusters(),
+                subject.code(),
+                device == null ? null : device.toString(),
+                director);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A way of closing syslog connections that makes the confirmations of a healthy Director weak or slow.
+public enum UnusualClose {
+    RESET(
+            "always end with a reset",
+            "messages are delivered once, but a reset does not show that all were read",
+            "For Fluentd, set linger_timeout 1 in its <transport tcp>."),
+    ONE_AT_A_TIME(
+            "are served one at a time",
+            "a close that is no confirmation cannot be noticed",
+            "Use a syslog server in place of a program such as nc -lk."),
+    LATE(
+            "take over 0.1 s to close",
+            "each confirmation holds messages back that long",
+            "If that delay matters, check the Director's load and distance, and any proxy before it.");
+
+    private static final int NAMES_MAX = 3;
+
+    private final String behaviour;
+    private final String effect;
+    private final String remedy;
+
+    UnusualClose(String behaviour, String effect, String remedy) {
+        this.behaviour = behaviour;
+        this.effect = effect;
+        this.remedy = remedy;
+    }
+
+    /// @param directors at least one
+    Finding note(ClusterName cluster, List<DirectorName> directors) {
+        var names = directors.stream()
+                .map(DirectorName::value)
+                .sorted()
+                .limit(NAMES_MAX)
+                .collect(Collectors.joining(", "));
+        var more = directors.size() > NAMES_MAX ? " and " + (directors.size() - NAMES_MAX) + " more" : "";
+        return new Finding(
+                Finding.State.UNCHECKED,
+                Finding.Severity.ACTIVE,
+                new Finding.Subject(null, List.of(cluster), null, null, directors.getFirst()),
+                new Finding.Words("syslog connections to " + names + more + " " + behaviour, effect, remedy),
+                0,
+                TrafficUnit.MESSAGES,
+                null);
+    }
+}
