@@ -39,7 +39,7 @@ class RecipesIT {
             collectors | Fluentd                    | linger_timeout 1
             collectors | VictoriaLogs               | director_framing: octet_counted
             """)
-    void aRecipeHasTheSettingWithoutWhichItsProgramLosesOrRepeatsData(String page, String title, String setting)
+    void aRecipeHasTheSettingWithoutWhichItsProgramCanLoseOrRepeatData(String page, String title, String setting)
             throws IOException {
         assertThat(Recipe.of(page, title).text()).contains(setting);
     }
