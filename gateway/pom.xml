@@ -276,6 +276,19 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The part of the test kit that the module interop uses too. -->
+            <id>testkit</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>dev/usher/gateway/testkit/ExternalProgram*</include>
+                <include>dev/usher/gateway/testkit/SyslogDaemon*</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
             <id>default-jar</id>
             <configuration>
               <excludes>

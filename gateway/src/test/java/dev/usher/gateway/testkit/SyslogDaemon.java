@@ -1,5 +1,8 @@
 package dev.usher.gateway.testkit;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,7 +25,11 @@ public enum SyslogDaemon {
     /// Starts it with the text of a configuration file, which is kept in `folder`.
     public ExternalProgram start(Path folder, String configuration) {
         var file = folder.resolve(name() + ".conf").toAbsolutePath();
-        TestCertificates.write(file, configuration);
+        try {
+            Files.writeString(file, configuration);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return ExternalProgram.start(folder, List.of("sh", "-c", script, file.toString()));
     }
 }
