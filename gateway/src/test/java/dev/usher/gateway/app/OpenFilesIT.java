@@ -61,7 +61,7 @@ class OpenFilesIT {
 
         var devices = connect(DEVICES);
 
-        assertThat(admitted()).isBetween(250L, 450L);
+        assertThat(admitted()).isBetween(400L, 650L);
         assertServed(devices, 1);
         assertThat(gateway.output()).contains("allows no more connections").doesNotContain("Too many open files");
 

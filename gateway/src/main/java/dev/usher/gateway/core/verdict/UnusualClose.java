@@ -15,9 +15,13 @@ public enum UnusualClose {
             "are served one at a time",
             "a close that is no confirmation cannot be noticed",
             "Use a syslog server in place of a program such as nc -lk."),
+    NEVER(
+            "are never closed",
+            "nothing shows that messages were read",
+            "Use a collector that closes a connection at the end of its input, and remove resend: off."),
     LATE(
             "take over 0.1 s to close",
-            "each confirmation holds messages back that long",
+            "a busy Device waits that long at each confirmation",
             "If that delay matters, check the Director's load and distance, and any proxy before it.");
 
     private static final int NAMES_MAX = 3;

@@ -87,7 +87,9 @@ final class CloseMachine {
                 nextWitnessNanos = now;
             }
             case CloseEvent.Stopped _ -> {
+                var known = timeout;
                 breakOff(Phase.UNPROVEN, now);
+                timeout = known != null && known.idle ? known : null;
                 nextWitnessNanos = now + FOR_EVER;
             }
             case CloseEvent.Tick tick -> onTick(tick, now);
@@ -117,6 +119,9 @@ final class CloseMachine {
     private Manner manner() {
         if (concurrency == Concurrency.SERIAL) {
             return Manner.ONE_AT_A_TIME;
+        }
+        if (usual == null && phase == Phase.PROVEN && !policy.mustClose) {
+            return Manner.NEVER;
         }
         if (resetsNormally()) {
             return Manner.RESET;
@@ -294,7 +299,7 @@ final class CloseMachine {
         }
         if (timeout != null
                 && first.openedNanos - timeout.seenNanos >= 0
-                && age > timeout.ageNanos + CloseTimes.RETRY) {
+                && age > Math.max(timeout.ageNanos + CloseTimes.RETRY, CloseTimes.PROOF)) {
             timeout = null;
         }
         if (age >= CloseTimes.WITNESS_MAX && question == null && hasSuccessor(now - times().proof())) {

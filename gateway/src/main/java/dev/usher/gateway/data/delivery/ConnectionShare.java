@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.concurrent.Executor;
 
@@ -87,8 +88,10 @@ final class ConnectionShare implements Transfer {
     }
 
     @Override
-    public void endIfUnanswered() {
-        connection.endIfUnanswered();
+    public void endIfUnanswered(boolean urgent) {
+        if (urgent || endpoint().judge().standing().manner() == CloseJudge.Manner.NEVER) {
+            connection.endIfUnanswered();
+        }
     }
 
     @Override

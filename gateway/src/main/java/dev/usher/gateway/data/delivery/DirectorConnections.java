@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The connections that the backlogs of one listener share, on all event loops. *Thread-safe:* one monitor, which is
+/// The connections that backlogs with equal settings share, on all event loops. *Thread-safe:* one monitor, which is
 /// taken before that of a connection.
 public final class DirectorConnections {
 
@@ -22,7 +22,7 @@ public final class DirectorConnections {
 
     private record Key(EndpointHealth endpoint, SyslogSettings settings, Company company) {}
 
-    /// Counts the backlogs of the listener.
+    /// Counts the backlogs.
     long nextNumber() {
         return numbers.getAndIncrement();
     }

@@ -16,8 +16,8 @@ record DirectorPatience(
 
     /// To be called with each periodic run.
     void watch(Transfer transfer) {
-        if (!settings.resend() && owner.feed() != BacklogOwner.Feed.CONNECTION) {
-            transfer.endIfUnanswered();
+        if (!settings.resend()) {
+            transfer.endIfUnanswered(owner.feed() != BacklogOwner.Feed.CONNECTION);
         }
         long stalledNanos = transfer.stalledNanos();
         long unsentNanos = transfer.unsentNanos();

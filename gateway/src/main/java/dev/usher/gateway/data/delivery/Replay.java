@@ -175,7 +175,7 @@ public abstract class Replay {
     }
 
     /// Whether all that was read is deleted.
-    final boolean isIdle() {
+    boolean isIdle() {
         return sent.isEmpty() && reader.isIdle();
     }
 

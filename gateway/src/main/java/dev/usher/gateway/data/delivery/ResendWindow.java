@@ -26,6 +26,7 @@ final class ResendWindow {
 
     private long part;
     private long firstWriteNanos;
+    private long firstArrivalNanos;
     private boolean empty = true;
 
     ResendWindow(SyslogSettings settings, UpstreamCallbacks callbacks, MessageQueue queue) {
@@ -40,7 +41,6 @@ final class ResendWindow {
     void open() {
         history = queue.nextHistory();
         part = queue.next().part;
-        empty = true;
     }
 
     boolean isEmpty() {
@@ -55,7 +55,18 @@ final class ResendWindow {
 
     void onWritten(long nowNanos) {
         firstWriteNanos = isEmpty() ? nowNanos : firstWriteNanos;
+        firstArrivalNanos = empty ? queue.next().arrivalNanos : firstArrivalNanos;
         empty = false;
+    }
+
+    /// The earlier of `nanos` and the arrival of its first batch, which the queue does not keep with `resend: off`.
+    long earliestArrival(long nanos) {
+        return empty || nanos - firstArrivalNanos < 0 ? nanos : firstArrivalNanos;
+    }
+
+    /// Ends the window with its transfer.
+    void close() {
+        empty = true;
     }
 
     boolean isFull() {

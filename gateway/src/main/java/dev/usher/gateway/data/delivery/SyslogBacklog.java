@@ -14,13 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Delivers a sequence of messages in order, by one [Transfer] at a time, and keeps each until its receipt.
 ///
-/// ```
-///  no transfer ── a message waits ──▶ under way
-///        ▲                                │
-///        ├──── failed: what was written waits again, for another Director
-///        └──── read: it is pending until the receipt, and then forgotten or sent again
-/// ```
-///
 /// *Confined to one event loop.*
 final class SyslogBacklog implements Backlog {
 
@@ -150,12 +143,12 @@ final class SyslogBacklog implements Backlog {
 
     /// The earlier of `nanos` and the arrival of each message that it may still have to send.
     long earliestArrival(long nanos) {
-        return pending.earliestArrival(queue.earliestArrival(nanos));
+        return pending.earliestArrival(queue.earliestArrival(window.earliestArrival(nanos)));
     }
 
     /// The same for the messages that later ones must not overtake.
     long earliestUnread(long nanos) {
-        return letsOthersPass() ? nanos : queue.earliestArrival(nanos);
+        return letsOthersPass() ? nanos : queue.earliestArrival(window.earliestArrival(nanos));
     }
 
     @Override
@@ -164,7 +157,7 @@ final class SyslogBacklog implements Backlog {
     }
 
     boolean hasWritten() {
-        return sending != null && !window.isEmpty();
+        return !window.isEmpty();
     }
 
     void requestConfirmation() {
@@ -229,16 +222,20 @@ final class SyslogBacklog implements Backlog {
         if (hasWaiting() && isHeldUp(nowNanos) && owner.spoolEarlier()) {
             overflow.onHeldUp(this);
         }
-        if (barrier != null && !hasWritten() && queue.nextHistory() == History.NEW) {
+        if (barrier != null && !hasWritten() && (queue.nextHistory() == History.NEW || isOverdue())) {
             liftBarrier();
         }
         owner.onQueueChanged();
     }
 
+    private boolean isOverdue() {
+        return ageNanos() >= SpoolOverflow.WAIT_NANOS;
+    }
+
     private boolean isHeldUp(long nowNanos) {
         boolean passed = barrier != null && queue.nextHistory() == History.NEW;
         return passed
-                || ageNanos() >= SpoolOverflow.WAIT_NANOS
+                || isOverdue()
                 || isCritical()
                 || !hasWritten() && !awaitsPending(nowNanos) && (isBehind() || !receipt.hasDirector(directors()));
     }
@@ -301,17 +298,12 @@ final class SyslogBacklog implements Backlog {
         } else if (!stays
                 || window.isFull()
                 || barrier != null && !hasWaiting()
-                || done && isAwaited()
+                || done && (isClosing() || !settings.resend() || owner.isAwaited())
                 || window.isConfirmationDue(current.company.isAlone(), nowNanos)) {
             current.transfer.wish(Wish.SOON);
         } else {
             current.transfer.wish(done ? Wish.DONE : Wish.IN_TIME);
         }
-    }
-
-    /// Whether its end must not wait for other backlogs on its connection.
-    private boolean isAwaited() {
-        return isClosing() || !settings.resend() || owner.isAwaited();
     }
 
     /// Returns false if the next batch needs another transfer.
@@ -363,6 +355,7 @@ final class SyslogBacklog implements Backlog {
         failures.onClosed(read.transfer.stalledNanos());
         if (state == Transfer.State.UNANSWERED) {
             long messages = queue.forget(queue.takeUnconfirmed());
+            read.transfer.endpoint().recordConfirmation(lastDeliveryNanos);
             callbacks.unreadMessages().add(read.transfer.endpoint(), accounting, messages, receipt);
             failures.clear();
         } else if (hasWritten()) {
@@ -422,6 +415,7 @@ final class SyslogBacklog implements Backlog {
     }
 
     private void forgetSending(Sending ended) {
+        window.close();
         sending = null;
         if (ended.company.isAlone()) {
             callbacks.releaseFile();

@@ -41,7 +41,7 @@ public final class SyslogReplay extends Replay {
     private static final int HELD_MAX = 8;
 
     /// Times of arrival are exact to within this.
-    private static final int ROUNDING_MILLIS = 5;
+    private static final int ROUNDING_MILLIS = 2;
 
     private final Environment environment;
     private final SyslogSettings settings;
@@ -96,9 +96,8 @@ public final class SyslogReplay extends Replay {
     private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
 
         boolean isOvertaken(SpoolBatch batch) {
-            boolean continues = !senders.isEmpty() && senders.getFirst().key.overtaken;
-            return batch.sentBefore()
-                    && batch.arrivalMillis() < firstMillis + (continues ? ROUNDING_MILLIS : -ROUNDING_MILLIS);
+
+            return batch.sentBefore() && batch.arrivalMillis() < firstMillis - ROUNDING_MILLIS;
         }
 
         void add(Sender sender) {
@@ -139,6 +138,12 @@ public final class SyslogReplay extends Replay {
                 !hasRoom() && settings.resend(),
                 nowNanos);
         senders.forEach(sender -> sender.backlog.runPeriodicTasks(nowNanos));
+    }
+
+    /// With `resend: off` the spool deletes messages before their receipt.
+    @Override
+    boolean isIdle() {
+        return super.isIdle() && senders.isEmpty();
     }
 
     @Override

@@ -72,7 +72,9 @@ interface Transfer {
     void urge();
 
     /// Stops waiting for an answer that the Director need not give.
-    void endIfUnanswered();
+    ///
+    /// @param urgent false to go on waiting for a Director that has answered before
+    void endIfUnanswered(boolean urgent);
 
     /// Gives up the receipt. No other call may follow.
     void leave();

@@ -30,7 +30,6 @@ public interface UpstreamCallbacks {
 
     StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener listener);
 
-    /// Those of the listener.
     DirectorConnections connections();
 
     /// False if a connection has to show the Device's address.

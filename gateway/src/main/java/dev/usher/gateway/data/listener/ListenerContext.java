@@ -18,7 +18,6 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.decision.DecisionRecordBuilder;
-import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
 import dev.usher.gateway.data.observability.ListenerMeters;
@@ -43,7 +42,7 @@ public final class ListenerContext {
     public final ListenerMeters meters;
     public final ConnectionLimiter limiter;
     public final ThrottleOrder throttleOrder = new ThrottleOrder();
-    public final DirectorConnections directorConnections = new DirectorConnections();
+
     public final LoopMarks loopMarks = new LoopMarks(new SecureRandom().nextLong());
     public final LogThrottle loopWarnings;
     public final LogThrottle lossWarnings;

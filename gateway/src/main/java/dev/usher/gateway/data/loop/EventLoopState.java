@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
@@ -63,6 +64,9 @@ public final class EventLoopState {
 
     /// For syslog. It has to outlast the connections of Devices.
     public final UnreadLedger unreadMessages = new UnreadLedger(EventLoopState::logUnread);
+
+    /// The same for all event loops.
+    public final DirectorConnections directorConnections;
     private final BufferMemoryMonitor memory;
     private final Ticker ticker;
     private final OverloadGuard.EventLoopLag lag;
@@ -78,10 +82,12 @@ public final class EventLoopState {
             NettyResources netty,
             ProcessCondition condition,
             ReconnectTargets targets,
+            DirectorConnections directorConnections,
             EventLoop eventLoop) {
         int count = (int)
                 StreamSupport.stream(netty.eventLoops().spliterator(), false).count();
         this.ticker = shared.ticker();
+        this.directorConnections = directorConnections;
         this.condition = condition;
         this.memory = condition.memory;
         this.tokenTraffic = new EventLoopTokenTraffic(condition.tokenBytes);

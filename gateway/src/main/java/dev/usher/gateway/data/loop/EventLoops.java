@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.loop;
 
+import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
@@ -23,9 +24,10 @@ public final class EventLoops {
 
     public EventLoops(
             DataPlaneDependencies shared, NettyResources netty, ProcessCondition condition, ReconnectTargets targets) {
+        var connections = new DirectorConnections();
         for (var executor : netty.eventLoops()) {
             var eventLoop = (EventLoop) executor;
-            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, eventLoop));
+            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, connections, eventLoop));
         }
     }
 

@@ -186,6 +186,7 @@ public final class OverviewRecorder implements GatewayOverview {
     private static Stream<UnusualClose> ifUnusual(CloseJudge.Manner manner) {
         return switch (manner) {
             case IN_ORDER -> Stream.empty();
+            case NEVER -> Stream.of(UnusualClose.NEVER);
             case LATE -> Stream.of(UnusualClose.LATE);
             case RESET -> Stream.of(UnusualClose.RESET);
             case ONE_AT_A_TIME -> Stream.of(UnusualClose.ONE_AT_A_TIME);

@@ -141,7 +141,7 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public DirectorConnections connections() {
-        return listener.directorConnections;
+        return state.directorConnections;
     }
 
     @Override

@@ -48,6 +48,8 @@ public interface CloseJudge {
         LATE,
         /// By a reset, which does not show whether it has read everything.
         RESET,
+        /// Not at all, which only `resend: off` accepts.
+        NEVER,
         /// It serves one connection at a time, so that no other connection can vouch for a close.
         ONE_AT_A_TIME
     }

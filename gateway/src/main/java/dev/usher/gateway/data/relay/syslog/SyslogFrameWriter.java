@@ -57,7 +57,10 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
         } else {
             origin.write(message.in, message.start, kept, out);
         }
-        queue.onAppended(MessageShape.of(out, out.writerIndex() - length, length));
+        queue.onAppended(
+                origin == null
+                        ? MessageShape.of(message.in, message.start, length)
+                        : MessageShape.of(out, out.writerIndex() - length, length));
         if (!countsOctets) {
             endLine(out, out.writerIndex() - length, cameCounted);
         }

@@ -11,6 +11,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Loads the data plane and the simulation anew, with one method replaced by a constant. So the product needs no
 /// switches that turn its rules off.
@@ -47,6 +48,24 @@ final class BrokenRule extends ClassLoader {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /// Runs a test of a class in this package, and returns what it throws.
+    @Nullable
+    Throwable failureOf(Class<?> tests, String name) throws ReflectiveOperationException {
+        loadClass(type);
+        assertThat(applied).as("%s has a method %s", type, method).isTrue();
+        var reloaded = loadClass(tests.getName());
+        var constructor = reloaded.getDeclaredConstructor();
+        var test = reloaded.getDeclaredMethod(name);
+        constructor.setAccessible(true);
+        test.setAccessible(true);
+        try {
+            test.invoke(constructor.newInstance());
+            return null;
+        } catch (InvocationTargetException thrown) {
+            return thrown.getCause();
+        }
     }
 
     @Override

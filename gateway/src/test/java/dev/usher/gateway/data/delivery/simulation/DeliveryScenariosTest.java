@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.state.CloseJudge;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,10 +179,6 @@ class DeliveryScenariosTest {
     }
 
     private static void pass(SimulatedProcess gateway, int millis) {
-        var over = new AtomicBoolean();
-        gateway.world.time.after(millis, () -> over.set(true));
-        while (!over.get()) {
-            gateway.world.time.step();
-        }
+        gateway.world.time.pass(millis);
     }
 }

@@ -292,6 +292,7 @@ public final class DeliverySimulation {
                     each -> !stored.contains(each) && (syncsWereMissed || !synced.contains(each)),
                     GuaranteeException.POWER_FAILURE);
             audit.allowCountedLosses();
+            audit.allowOvertaking(each -> each.sends > 0 && !world.setup.resend(), GuaranteeException.POWER_FAILURE);
             audit.allowUncountedResends(GuaranteeException.POWER_FAILURE);
         });
     }

@@ -135,6 +135,10 @@ final class MessageAudit {
         message.precedes = Math.min(message.precedes, messages.size());
     }
 
+    List<Message> messages() {
+        return messages;
+    }
+
     int received() {
         return messages.size();
     }

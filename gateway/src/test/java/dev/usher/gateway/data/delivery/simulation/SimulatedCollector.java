@@ -11,7 +11,6 @@ final class SimulatedCollector {
     final List<SimulatedStream> streams = new ArrayList<>();
     Condition condition = Condition.RUNNING;
     boolean drained;
-    int connections;
 
     /// How long it tries to reach its collector, as a proxy.
     int retryMillis;

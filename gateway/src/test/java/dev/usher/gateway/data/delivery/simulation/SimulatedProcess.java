@@ -29,6 +29,7 @@ final class SimulatedProcess {
     final MessageCounters counters = new MessageCounters();
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
     long bufferedBytes;
+    double memoryFill;
     long bufferedBytesMax = Long.MAX_VALUE;
 
     private final SimulatedDisk.@Nullable Mount mount;

@@ -57,7 +57,7 @@ record SimulatedSetup(
 
         static Traits random(RandomGenerator random) {
             // A strict parser needs further traffic to convict a message, so it has scenarios of its own.
-            var closing = Closing.values()[Math.max(0, random.nextInt(-3, Closing.values().length - 1))];
+            var closing = List.of(Closing.values()).get(Math.max(0, random.nextInt(-3, Closing.values().length - 1)));
             return new Traits(closing, List.of(0, 0, 1, 7).get(random.nextInt(4)), random.nextInt(5) > 0);
         }
     }
@@ -77,6 +77,12 @@ record SimulatedSetup(
                 random.nextBoolean() ? 1500 : 8000,
                 CONFIRM_TIMEOUT_MILLIS,
                 Traits.random(random));
+    }
+
+    /// One Director with a `tcp` check, and the default times.
+    static SimulatedSetup usual(Transport transport, int spoolBytes, Traits traits) {
+        return new SimulatedSetup(
+                transport, spoolBytes, false, AMPLE_BYTES, false, true, true, false, 1, 30_000, 60_000, traits);
     }
 
     boolean hasSpool() {

@@ -66,7 +66,7 @@ final class SimulatedStream implements StreamSocket {
             if (!hasCollector) {
                 world.time.after(director.retryMillis, this::closeAtDirector);
             }
-            director.connections++;
+
             watchIdleness();
             listener.onConnected();
         });

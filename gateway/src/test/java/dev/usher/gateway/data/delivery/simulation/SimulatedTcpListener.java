@@ -36,7 +36,7 @@ final class SimulatedTcpListener extends SimulatedListener {
         if (!connection.isFull()) {
             connection.read(Math.min(messages, 25));
         }
-        if (world.random.nextInt(8) == 0) {
+        if (world.devicesDisconnect && world.random.nextInt(8) == 0) {
             connection.endInput();
         }
     }

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import java.time.Duration;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The clock and the events of one schedule. The nanoseconds start next to overflow.
 final class SimulatedTime implements Ticker {
@@ -36,6 +37,14 @@ final class SimulatedTime implements Ticker {
 
     void after(long millis, Runnable task) {
         events.add(new Event(elapsed + millis * 1_000_000, number++, task));
+    }
+
+    void pass(long millis) {
+        var over = new AtomicBoolean();
+        after(millis, () -> over.set(true));
+        while (!over.get()) {
+            step();
+        }
     }
 
     /// Runs the next event.

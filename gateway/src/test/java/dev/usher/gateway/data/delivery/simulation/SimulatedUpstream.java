@@ -96,7 +96,7 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
 
     @Override
     public double memoryFill() {
-        return 0;
+        return process.memoryFill;
     }
 
     @Override

@@ -27,6 +27,7 @@ final class SimulatedWorld {
     final List<SimulatedCollector> directors = new ArrayList<>();
 
     SimulatedSetup.Transport transport;
+    boolean devicesDisconnect = true;
     Routing routing = Routing.ALL_TO_MAIN;
 
     private final @Nullable Consumer<String> trace;

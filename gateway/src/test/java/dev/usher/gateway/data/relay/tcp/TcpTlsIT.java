@@ -192,7 +192,7 @@ class TcpTlsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDirectorThatEndsItsOutputFirstHasConfirmedUnlessItEndsTls(boolean endsTls) throws IOException {
+    void aDirectorThatEndsItsOutputFirstHasNotConfirmed(boolean endsTls) throws IOException {
         var context = authority.serverContext(authority.issue(folder, "director", NAME));
         var verified = new DirectorTls(new ServiceSettings.Tls("", NAME), authority.trustManager());
         var options = gateway("framing: lf, timeouts: {connect: 30s}").service(ServiceSettings.Protocol.AUTO, verified);
@@ -205,16 +205,12 @@ class TcpTlsIT {
 
             (endsTls ? secure : plain).shutdownOutput();
 
-            if (endsTls) {
-                try (var next = context.getSocketFactory().createSocket(director.accept(), null, true)) {
-                    expect(next, "a\n");
-                    gateway.dataPlane().cutAll().join();
-                }
-            } else {
-                assertThat(readToEnd(secure)).isEmpty();
-                device.shutdownOutput();
+            try (var next = context.getSocketFactory().createSocket(director.accept(), null, true)) {
+                expect(next, "a\n");
+                gateway.dataPlane().cutAll().join();
             }
-            assertThat(gateway.logEntry(0).retries()).isEqualTo(endsTls ? 1 : 0);
+
+            assertThat(gateway.logEntry(0).retries()).isEqualTo(1);
         }
     }
 
