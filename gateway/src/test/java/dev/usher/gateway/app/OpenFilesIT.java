@@ -63,6 +63,9 @@ class OpenFilesIT {
 
         assertThat(admitted()).isBetween(400L, 650L);
         assertServed(devices, 1);
+        lines.clear();
+        // Without a priority, each Device needs a connection of its own.
+        assertServed(devices, 1, "");
         assertThat(gateway.output()).contains("allows no more connections").doesNotContain("Too many open files");
 
         for (var device : devices) {
@@ -133,9 +136,13 @@ class OpenFilesIT {
     }
 
     private void assertServed(List<Socket> devices, int messages) {
+        assertServed(devices, messages, "<13>");
+    }
+
+    private void assertServed(List<Socket> devices, int messages, String priority) {
         for (int i = 0; i < devices.size() * messages; i++) {
             try {
-                Sockets.write(devices.get(i % devices.size()), "<13>message " + i + "\n");
+                Sockets.write(devices.get(i % devices.size()), priority + "message " + i + "\n");
             } catch (IOException _) {
                 // The Device was refused.
             }

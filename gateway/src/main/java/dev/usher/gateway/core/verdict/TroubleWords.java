@@ -64,7 +64,7 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
                 new TroubleWords(
                         Nature.FINAL,
                         "a Director of %s failed before it had surely read everything",
-                        "Read the logs of the gateway and the Directors. For syslog, use TCP to Directors with resend on.");
+                        "Read the logs of the gateway and the Directors. Syslog is safest by TCP, with resend on.");
             case Trouble.GIVEN_UP ->
                 new TroubleWords(
                         Nature.FINAL,

@@ -35,11 +35,10 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
             return false;
         }
         listener.limiter.add(peer);
-        int files = budget.filesOf(listener);
-        budget.take(files);
+        var releaseFiles = budget.takeFor(listener);
         channel.closeFuture().addListener(_ -> {
             listener.limiter.remove(peer, 1);
-            budget.release(files);
+            releaseFiles.run();
         });
         return true;
     }
@@ -101,7 +100,7 @@ public record ConnectionAdmission(ProcessCondition condition, OpenFileBudget bud
         if (cause != null) {
             return new Refusal(cause, null);
         }
-        if (inReserve || !budget.hasRoomFor(listener)) {
+        if (inReserve || !budget.hasRoom(budget.filesOf(listener))) {
             if (counts) {
                 budget.warnOfShortage(listener);
             }

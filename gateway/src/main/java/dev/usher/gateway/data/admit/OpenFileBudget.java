@@ -35,10 +35,18 @@ public final class OpenFileBudget {
     /// Those are estimates, so traffic gets this part of the files in any case.
     private static final int TRAFFIC_SHARE_MIN = 4;
 
+    /// So many Devices that share connections have one file for a connection that is not shared.
+    private static final int DEVICES_PER_SPARE = 3;
+
     private final DataPlaneDependencies shared;
     private final LogThrottle warnings;
     private final int processFiles;
     private final AtomicLong taken = new AtomicLong();
+
+    /// The Devices that share connections, and the connections that some of them have to themselves.
+    private final AtomicLong sharing = new AtomicLong();
+
+    private final AtomicLong unshared = new AtomicLong();
     private volatile DirectorCount directors = new DirectorCount(-1, 0);
 
     private record DirectorCount(long snapshotVersion, long count) {}
@@ -81,29 +89,53 @@ public final class OpenFileBudget {
                 && !protocol.sourceAddress().needsOwnConnection();
     }
 
-    /// Whether one more connection of `listener` may be admitted.
-    boolean hasRoomFor(ListenerContext listener) {
-        return taken.get() + filesOf(listener) <= capacityFor(listener);
+    /// Takes the files of a connection of `listener`, and returns what releases them.
+    Runnable takeFor(ListenerContext listener) {
+        int files = filesOf(listener);
+        int devices = sharesConnections(listener.settings().protocol()) ? 1 : 0;
+        take(files);
+        sharing.addAndGet(devices);
+        return () -> {
+            release(files);
+            sharing.addAndGet(-devices);
+        };
     }
 
-    /// Devices that share connections leave a quarter of the files for those connections, and for the exceptions.
     private long capacityFor(ListenerContext listener) {
-        return sharesConnections(listener.settings().protocol()) ? capacity() / 4 * 3 : capacity();
+        return sharesConnections(listener.settings().protocol())
+                ? capacity() / (DEVICES_PER_SPARE + 1) * DEVICES_PER_SPARE
+                : capacity();
     }
 
     public boolean tryTakeOne() {
-        boolean free = hasRoom(1);
-        take(free ? 1 : 0);
+        boolean free = hasOne();
+        unshared.addAndGet(free ? 1 : 0);
         return free;
     }
 
+    public boolean hasOne() {
+        return unshared.get() < spares() || hasRoom(1);
+    }
+
+    public void releaseOne() {
+        unshared.decrementAndGet();
+    }
+
+    private long spares() {
+        return Math.ceilDiv(sharing.get(), DEVICES_PER_SPARE);
+    }
+
+    private long used() {
+        return taken.get() + Math.max(unshared.get(), spares());
+    }
+
     public boolean hasRoom(int files) {
-        return files == 0 || taken.get() + files <= capacity();
+        return files == 0 || used() + files <= capacity();
     }
 
     /// Takes files for a copy, but only from the first half of them.
     public boolean tryTakeSpare(int files) {
-        boolean spare = files == 0 || taken.get() + files <= capacity() / 2;
+        boolean spare = files == 0 || used() + files <= capacity() / 2;
         take(spare ? files : 0);
         return spare;
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.spool.SpoolQueue;
+import java.time.Duration;
 
 /// Messages that leave in order for the Directors of one route, as their [Overflow] sees them.
 ///
@@ -40,6 +41,11 @@ public interface Backlog {
 
     /// Drops and counts all waiting messages, and returns their number.
     long giveUp();
+
+    /// The same for those that have waited for `time`, if it knows their ages.
+    default void giveUpAfter(Duration time) {
+        giveUp();
+    }
 
     /// Forgets all waiting messages without counting them, as the spool still has them.
     void forget();

@@ -112,8 +112,14 @@ final class CloseMachine {
     Standing standing() {
         boolean silent =
                 question != null && policy.mustClose && question.waitedNanos >= usualNanos() + CloseTimes.RETRY;
+        long lately = tickNanos - CloseTimes.WITNESS_MAX;
         return new Standing(
-                phase, manner(), silent, signs.since(Sign.CROWD, tickNanos - CloseTimes.WITNESS_MAX), idleNanos() / 2);
+                phase,
+                manner(),
+                silent,
+                signs.since(Sign.CROWD, lately),
+                signs.since(Sign.LAG, lately),
+                idleNanos() / 2);
     }
 
     private Manner manner() {
@@ -245,6 +251,7 @@ final class CloseMachine {
     private void onOpen(Connection connection, long now) {
         var asked = connection.askedNanos();
         if (asked != null && now - asked >= usualNanos() + times().outlive() / 4) {
+            signs.put(Sign.LAG, now);
             want(later(asked, now - times().proof()));
             if (isSmall(connection) && !signs.since(Sign.RENEWAL, connection.openedNanos() - CloseTimes.GIVE_UP_MAX)) {
                 renewWitness(now);
@@ -255,18 +262,20 @@ final class CloseMachine {
         }
         if (timeout != null && !timeout.idle && outlastsTimeout(connection, timeout)) {
             timeout = new Timeout(timeout.ageNanos, timeout.seenNanos, true);
+            signs.put(Sign.SILENCE, now);
         }
     }
 
     /// Alloy with a short `idle_timeout` keeps a connection that gets messages. A proxy without its collector does not.
     private boolean outlastsTimeout(Connection connection, Timeout seen) {
         return connection.askedNanos() == null
+                && seen.seenNanos - connection.connectedNanos() >= times().outlive()
                 && seenNanos - connection.connectedNanos() >= seen.ageNanos + times().outlive();
     }
 
     private void renewWitness(long now) {
         if (phase == Phase.PROVEN && hasSuccessor(now)) {
-            close(witnesses.removeFirst());
+            actions.add(new CloseAction.Close(witnesses.removeFirst()));
             nextWitnessNanos = now;
             signs.put(Sign.RENEWAL, now);
         }
@@ -279,6 +288,7 @@ final class CloseMachine {
         tickNanos = now;
         if (question != null) {
             question.waitedNanos += Math.min(step, now - question.openedNanos);
+            question.pausedNanos += Math.max(0, now - seenNanos - CloseTimes.TICK);
             awaitAnswer(question, tick.hasAlternative(), now);
         }
         if (timeout != null && !timeout.idle) {
@@ -303,7 +313,7 @@ final class CloseMachine {
             timeout = null;
         }
         if (age >= CloseTimes.WITNESS_MAX && question == null && hasSuccessor(now - times().proof())) {
-            close(witnesses.removeFirst());
+            actions.add(new CloseAction.Close(witnesses.removeFirst()));
         }
     }
 
@@ -327,7 +337,7 @@ final class CloseMachine {
             answeredNanos = open.openedNanos;
             concurrency = Concurrency.CONCURRENT;
             question = null;
-            close(open);
+            actions.add(new CloseAction.Close(open));
         } else if (open.waitedNanos >= times().silence()) {
             signs.put(Sign.SILENCE, now);
             if (hasAlternative || open.waitedNanos >= times().patience()) {
@@ -345,7 +355,7 @@ final class CloseMachine {
     }
 
     private void onEnded(EmptyConnection ended, boolean reset, long now) {
-        close(ended);
+        actions.add(new CloseAction.Close(ended));
         if (concurrency == Concurrency.TESTING) {
             witnesses.remove(ended);
             question = ended.equals(question) ? null : question;
@@ -361,7 +371,9 @@ final class CloseMachine {
             answeredNanos = ended.openedNanos;
             concurrency = Concurrency.CONCURRENT;
             if (ended.connectedNanos != null) {
-                long delay = Math.min(now - ended.connectedNanos, usual == null ? FOR_EVER : usual.delayNanos());
+                long paused = ended.pausedNanos + Math.max(0, now - tickNanos - CloseTimes.TICK);
+                long delay = Math.clamp(
+                        now - ended.connectedNanos - paused, 0, usual == null ? FOR_EVER : usual.delayNanos());
                 usual = new Close(now, delay, reset && (usual == null || usual.reset()));
             }
         } else if (concurrency == Concurrency.UNKNOWN && question != null && ended.connectedNanos != null) {
@@ -385,7 +397,10 @@ final class CloseMachine {
             actions.add(new CloseAction.Stop());
         } else if (phase == Phase.PROVEN) {
             breakOff(Phase.RECOVERING, now);
-        } else if (timeout == null && phase != Phase.FAILING && ended.waitedNanos > times().outlive()) {
+        } else if (timeout == null
+                && policy.idleTimeout == null
+                && phase != Phase.FAILING
+                && ended.waitedNanos > times().outlive()) {
             timeout = new Timeout(age, now, false);
         } else {
             failAfter(age, now);
@@ -420,10 +435,6 @@ final class CloseMachine {
         var empty = new EmptyConnection(now, witness);
         actions.add(new CloseAction.Open(empty));
         return empty;
-    }
-
-    private void close(EmptyConnection empty) {
-        actions.add(new CloseAction.Close(empty));
     }
 
     private void failAfter(long ageNanos, long now) {

@@ -19,6 +19,8 @@ final class CloseSigns {
         REJECTION,
         /// It did so before the first message, and kept the witnesses.
         CROWD,
+        /// A connection with messages waited for its close longer than usual.
+        LAG,
         /// The endpoint closed a young connection late. A prompt confirmation clears this.
         GIVING_UP,
         /// A witness was replaced, to see at which age the endpoint ends new connections.

@@ -89,7 +89,8 @@ final class ConnectionShare implements Transfer {
 
     @Override
     public void endIfUnanswered(boolean urgent) {
-        if (urgent || endpoint().judge().standing().manner() == CloseJudge.Manner.NEVER) {
+        var standing = endpoint().judge().standing();
+        if (standing.phase() == CloseJudge.Phase.PROVEN && (urgent || standing.manner() == CloseJudge.Manner.NEVER)) {
             connection.endIfUnanswered();
         }
     }

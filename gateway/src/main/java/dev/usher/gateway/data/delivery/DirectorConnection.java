@@ -339,7 +339,7 @@ final class DirectorConnection implements StreamSocket.Listener {
     private synchronized void onOutputEnded() {
         askedNanos = callbacks.nowNanos();
         onProgress();
-        if (!hasEnded() && !hasLagged && endpoint.judge().standing().manner() == CloseJudge.Manner.LATE) {
+        if (!hasEnded() && !hasLagged && endpoint.judge().standing().mayBePassed()) {
             enter(State.PASSED);
         }
     }

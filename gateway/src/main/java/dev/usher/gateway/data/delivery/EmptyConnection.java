@@ -13,6 +13,9 @@ final class EmptyConnection {
     /// How long a question has waited, or a witness has outlived an answer, without the gateway's own pauses.
     long waitedNanos;
 
+    /// By how much the gateway's ticks have come late while a question waited.
+    long pausedNanos;
+
     EmptyConnection(long openedNanos, boolean isWitness) {
         this.openedNanos = openedNanos;
         this.isWitness = isWitness;

@@ -4,6 +4,7 @@ import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -304,15 +305,16 @@ public final class MessageQueue {
         callbacks.addBufferedBytes(batches.size);
     }
 
-    /// Gives up all messages that are waiting, and returns how many they were.
-    long discard() {
+    /// Gives up and reports the waiting messages of at least that age, and returns how many they were.
+    long discard(Duration age) {
         long lost = 0;
-        while (waiting.size > 0) {
+        while (waiting.size > 0 && callbacks.nowNanos() - next().arrivalNanos >= age.toNanos()) {
             var batch = removeWaiting();
             leaveToDirector(batch.written ? batch.messages : 0);
             accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
             lost += release(batch);
         }
+        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
         return lost;
     }
 

@@ -20,7 +20,7 @@ public interface Overflow {
             if (backlog.blockedNanos() >= timeoutWithoutDirector.toNanos()
                     && directors.selectable().isEmpty()
                     && !directors.hasUnchecked()) {
-                release(backlog);
+                backlog.giveUpAfter(timeoutWithoutDirector);
             }
         }
 
@@ -32,7 +32,7 @@ public interface Overflow {
         @Override
         public void expire(Backlog backlog) {
             if (backlog.blockedNanos() >= timeout.toNanos()) {
-                release(backlog);
+                backlog.giveUpAfter(timeout);
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.InFlightSlot;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -481,10 +482,12 @@ final class SyslogBacklog implements Backlog {
 
     @Override
     public long giveUp() {
-        lastDeliveryNanos = callbacks.nowNanos();
-        long lost = queue.discard();
-        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
-        return lost;
+        return queue.discard(Duration.ZERO);
+    }
+
+    @Override
+    public void giveUpAfter(Duration time) {
+        queue.discard(time);
     }
 
     @Override

@@ -327,13 +327,15 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     @Override
     public void releaseFile() {
-        registry.openFiles.release(OpenFileBudget.sharesConnections(settings) ? 1 : 0);
+        if (OpenFileBudget.sharesConnections(settings)) {
+            registry.openFiles.releaseOne();
+        }
     }
 
     /// Early confirmations free open files too.
     @Override
     public double memoryFill() {
-        return OpenFileBudget.sharesConnections(settings) && !registry.openFiles.hasRoom(1) ? 1 : super.memoryFill();
+        return OpenFileBudget.sharesConnections(settings) && !registry.openFiles.hasOne() ? 1 : super.memoryFill();
     }
 
     @Override

@@ -10,7 +10,8 @@ public interface CloseJudge {
 
     /// Takes each close in order for a confirmation. It serves a data plane that checks no health.
     CloseJudge TRUSTING = new CloseJudge() {
-        private final Standing standing = new Standing(Phase.PROVEN, Manner.IN_ORDER, false, false, Long.MAX_VALUE);
+        private final Standing standing =
+                new Standing(Phase.PROVEN, Manner.IN_ORDER, false, false, false, Long.MAX_VALUE);
 
         @Override
         public Standing standing() {
@@ -56,8 +57,15 @@ public interface CloseJudge {
 
     /// @param silent whether the endpoint has left a question unanswered for a second longer than usual
     /// @param crowded whether it has lately rejected a connection before its first message, as at a connection
+    /// @param lagging whether a close has lately taken longer than usual
     /// @param askByNanos the age by which a connection has to be confirmed, before the endpoint ends it
-    record Standing(Phase phase, Manner manner, boolean silent, boolean crowded, long askByNanos) {}
+    record Standing(Phase phase, Manner manner, boolean silent, boolean crowded, boolean lagging, long askByNanos) {
+
+        /// Whether later messages need not wait for a close, as the endpoint keeps up and is only slow to close.
+        public boolean mayBePassed() {
+            return manner == Manner.LATE && !lagging;
+        }
+    }
 
     /// A connection with messages.
     ///

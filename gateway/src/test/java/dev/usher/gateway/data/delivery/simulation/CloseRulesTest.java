@@ -176,6 +176,18 @@ class CloseRulesTest {
     }
 
     @Test
+    void aLateDirectorThatFallsBehindIsAwaited() {
+        endpoint.answersAfter = 300;
+        var carrier = asked();
+        assertThat(endpoint.standing().mayBePassed()).isTrue();
+
+        endpoint.pass(2_000);
+        carrier.close();
+
+        assertThat(endpoint.standing().mayBePassed()).isFalse();
+    }
+
+    @Test
     void theSettingTellsACollectorFromAProxy() {
         endpoint.endsAtAge = 1_000;
         endpoint.keys = ", messages: {director_idle_timeout: 1s}";

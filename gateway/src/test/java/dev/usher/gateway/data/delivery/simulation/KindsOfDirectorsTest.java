@@ -72,6 +72,41 @@ class KindsOfDirectorsTest {
                 .containsExactly(gateway.world.audit.messages().getLast());
     }
 
+    @ParameterizedTest
+    @CsvSource({"TCP, 10", "TCP, 40", "UDP_TO_TCP, 40", "TCP, 60"})
+    void steadyTrafficToADistantDirectorLeavesTheSpool(Transport transport, int latencyMillis) {
+        var gateway = start(transport, SimulatedSetup.AMPLE_BYTES, Traits.USUAL);
+        gateway.world.devicesDisconnect = false;
+        gateway.world.latencyMillis = latencyMillis;
+        // With TLS.
+        gateway.world.handshakeMillis = 4 * latencyMillis;
+        gateway.world.directors.getFirst().drained = true;
+        send(gateway, 2);
+        assertThat(gateway.world.stored()).isNotEmpty();
+
+        gateway.world.directors.getFirst().drained = false;
+        send(gateway, 30);
+
+        assertThat(gateway.world.stored()).isEmpty();
+    }
+
+    @Test
+    void withoutASpoolOnlyDatagramsThatHaveWaitedTheirTimeAreDropped() {
+        var gateway = start(Transport.UDP_TO_TCP, 0, Traits.USUAL);
+        gateway.world.directors.getFirst().drained = true;
+
+        send(gateway, 7);
+
+        assertThat(gateway.counters.ledger.balance().waiting()).as("about 3 s").isBetween(40L, 70L);
+    }
+
+    private static void send(SimulatedProcess gateway, int seconds) {
+        for (int i = 0; i < 20 * seconds; i++) {
+            gateway.receive(0, 1);
+            gateway.world.time.pass(50);
+        }
+    }
+
     @Test
     void shortMemoryConfirmsTheOldestMessagesFirst() {
         var gateway = start(Transport.TCP, 0, new Traits(Closing.IN_ORDER, 0, false));

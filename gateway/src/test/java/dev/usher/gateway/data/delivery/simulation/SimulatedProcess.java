@@ -138,6 +138,7 @@ final class SimulatedProcess {
         }
         if (listeners.stream()
                 .allMatch(each -> each.inFlight() == 0 && (each.replays == null || each.replays.inFlight() == 0))) {
+            world.directors.forEach(director -> director.streams.forEach(each -> each.onStopOf(timers)));
             routes.all.forEach(SimulatedHealth::onStop);
             if (mount != null) {
                 mount.close();

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A TCP connection as Linux treats it. Each segment takes a millisecond.
+/// A TCP connection as Linux treats it.
 final class SimulatedStream implements StreamSocket {
     private static final int UNREAD_MAX = 25;
 
@@ -55,7 +55,7 @@ final class SimulatedStream implements StreamSocket {
 
     @Override
     public void open() {
-        toGateway(() -> {
+        toGateway(world.handshakeMillis, () -> {
             if (!director.accepts()) {
                 health.eject("refused");
                 listener.onConnectFailed(RejectionCause.DIRECTOR_CONNECT_FAILED, "refused");
@@ -88,7 +88,7 @@ final class SimulatedStream implements StreamSocket {
         checkCompany();
         data.release();
         int count = written.size();
-        world.time.after(1, () -> {
+        world.time.after(world.latencyMillis, () -> {
             arrived = count;
             if (closedAtDirector) {
                 consume(false);
@@ -121,7 +121,7 @@ final class SimulatedStream implements StreamSocket {
     public void endOutput(Runnable then) {
         outputEnded = true;
         closesLate = health.endpoint.judge().standing().manner() == CloseJudge.Manner.LATE;
-        world.time.after(1, () -> {
+        world.time.after(world.latencyMillis, () -> {
             endArrived = true;
             toGateway(() -> endAcknowledged = true);
             serve();
@@ -169,9 +169,11 @@ final class SimulatedStream implements StreamSocket {
                 world.audit.allowOvertaking(written::contains, GuaranteeException.SLOW_CLOSES);
             }
             world.audit.allowOvertaking(
-                    each -> each.sends >= (each.hasPriority ? 3 : 2) && written.contains(each),
+                    each -> written.contains(each)
+                            && (each.sends >= 3
+                                    || !each.hasPriority && written.stream().anyMatch(other -> other.sends >= 2)),
                     GuaranteeException.SUSPECT_MESSAGES);
-            world.time.after(1, this::closeAtDirector);
+            world.time.after(world.latencyMillis, this::closeAtDirector);
         }
     }
 
@@ -191,6 +193,12 @@ final class SimulatedStream implements StreamSocket {
             return StreamSocket.Delivery.REJECTED;
         }
         return inputEnded && endAcknowledged ? StreamSocket.Delivery.ACKNOWLEDGED : StreamSocket.Delivery.PENDING;
+    }
+
+    void onStopOf(SimulatedTime.OfProcess ending) {
+        if (process.equals(ending) && outputEnded && !world.setup.resend()) {
+            close();
+        }
     }
 
     boolean hasMessages() {
@@ -315,7 +323,11 @@ final class SimulatedStream implements StreamSocket {
     }
 
     private void toGateway(Runnable event) {
-        world.time.after(1, () -> {
+        toGateway(world.latencyMillis, event);
+    }
+
+    private void toGateway(int millis, Runnable event) {
+        world.time.after(millis, () -> {
             if (!closed && process.running) {
                 event.run();
             }

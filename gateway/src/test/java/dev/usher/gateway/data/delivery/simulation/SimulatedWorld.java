@@ -27,6 +27,11 @@ final class SimulatedWorld {
     final List<SimulatedCollector> directors = new ArrayList<>();
 
     SimulatedSetup.Transport transport;
+    /// How long a TCP segment travels.
+    int latencyMillis = 1;
+
+    int handshakeMillis = 1;
+
     boolean devicesDisconnect = true;
     Routing routing = Routing.ALL_TO_MAIN;
 
@@ -81,6 +86,7 @@ final class SimulatedWorld {
     void onNewPath(IntPredicate devices) {
         var stored = stored();
         audit.allowOvertaking(
-                each -> devices.test(each.device) && !stored.contains(each), GuaranteeException.TWO_PATHS);
+                each -> devices.test(each.device) && (each.sends > 0 || !stored.contains(each)),
+                GuaranteeException.TWO_PATHS);
     }
 }
