@@ -57,7 +57,7 @@ class DeliverySim {
             delivery.SpoolOverflow.mustSpool,          0, given up without a reason
             delivery.SpoolOverflow.rescue,             0, given up without a reason
             delivery.DirectorConnection.addToWindow,   0, too many duplicates
-            delivery.SharedConnections.mayUseActive,   1, overtaken
+            delivery.SharedConnections$Lane.followsAnother, 0, overtaken
             delivery.SyslogBacklog.isHeldUp,           0, waits only in memory
             delivery.MessageShape.hasPriority,         1, shares a connection
             delivery.CloseMachine.resetsNormally,      0, sent again without a reason
