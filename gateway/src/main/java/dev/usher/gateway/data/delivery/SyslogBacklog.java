@@ -246,9 +246,10 @@ final class SyslogBacklog implements Backlog {
         return !pending.isEmpty() && failures.isRecent(nowNanos) && !isCritical();
     }
 
-    /// Whether the spool has earlier messages than the next batch.
+    /// Whether the spool has earlier messages than the next batch. UDP sources may have had another backlog.
     private boolean isBehind() {
-        return barrier == null ? !hasWritten() && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
+        boolean unknown = !hasWritten() || owner.feed() == BacklogOwner.Feed.DATAGRAMS;
+        return barrier == null ? unknown && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
     }
 
     private void begin(long nowNanos) {

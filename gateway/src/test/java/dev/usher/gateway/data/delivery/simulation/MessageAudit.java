@@ -44,6 +44,10 @@ final class MessageAudit {
         boolean settled;
 
         int sends;
+
+        @Nullable
+        SimulatedStream lastWay;
+
         private int inTransit;
         private @Nullable GuaranteeException mayBeLost;
         private @Nullable GuaranteeException mayBeLate;

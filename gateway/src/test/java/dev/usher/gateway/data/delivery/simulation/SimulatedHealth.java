@@ -90,7 +90,12 @@ final class SimulatedHealth {
     /// Notes a message that no close will confirm.
     void doubt(MessageAudit.Message message, boolean byUdp, boolean direct) {
         int millis = byUdp ? datagramDoubtMillis() : world.setup.confirmTimeoutMillis();
-        doubted.add(new Doubted(message, message.sends, byUdp, direct, healthyMillis + millis - 2 * TICK_MILLIS));
+        doubted.add(new Doubted(
+                message,
+                message.sends,
+                byUdp,
+                direct && health() != DirectorHealth.SLOW,
+                healthyMillis + millis - 2 * TICK_MILLIS));
     }
 
     private int datagramDoubtMillis() {

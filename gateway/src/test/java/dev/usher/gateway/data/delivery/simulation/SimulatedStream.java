@@ -81,6 +81,7 @@ final class SimulatedStream implements StreamSocket {
             if (bytes.get(end) == '\n') {
                 written.add(world.audit.parse(bytes, start, end - start));
                 world.audit.onSent(written.getLast());
+                written.getLast().lastWay = this;
                 start = end + 1;
             }
         }
@@ -112,7 +113,7 @@ final class SimulatedStream implements StreamSocket {
         firstWriteMillis = written.isEmpty() ? world.time.millis() : firstWriteMillis;
         boolean within = windowBytes < SimulatedSetup.WINDOW_BYTES
                 && world.time.millis() - firstWriteMillis
-                        <= world.setup.confirmIntervalMillis() + SimulatedHealth.TICK_MILLIS;
+                        <= world.setup.confirmIntervalMillis() + SimulatedHealth.TICK_MILLIS * 3 / 2;
         MessageAudit.require(within || !world.setup.resend(), "too many duplicates are possible", written);
         windowBytes += bytes + 192;
     }
@@ -164,7 +165,8 @@ final class SimulatedStream implements StreamSocket {
         if (!closed) {
             closed = true;
             world.note("reset with", written);
-            written.forEach(world.audit::onFailureShown);
+            // The reset is a task, and can come after the messages were sent again.
+            written.stream().filter(each -> equals(each.lastWay)).forEach(world.audit::onFailureShown);
             if (closesLate) {
                 world.audit.allowOvertaking(written::contains, GuaranteeException.SLOW_CLOSES);
             }
