@@ -92,12 +92,13 @@ public final class SyslogReplay extends Replay {
 
     /// The senders of one source, in their order, and those of them that may get more messages.
     ///
-    /// @param firstMillis when the batch arrived that the spool had first
+    /// @param firstMillis when the batch arrived that the spool had first. If that batch was sent before, the
+    ///     least value: times alone are too unsteady to show that another batch belongs before it.
     private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
 
         boolean isOvertaken(SpoolBatch batch) {
 
-            return batch.sentBefore() && batch.arrivalMillis() < firstMillis - ROUNDING_MILLIS;
+            return batch.sentBefore() && batch.arrivalMillis() + ROUNDING_MILLIS < firstMillis;
         }
 
         void add(Sender sender) {
@@ -179,7 +180,11 @@ public final class SyslogReplay extends Replay {
         var origin = batch.origin();
         var source = new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
         var line = lines.computeIfAbsent(
-                source, _ -> new Line(new ArrayList<>(1), new HashMap<>(2), batch.arrivalMillis()));
+                source,
+                _ -> new Line(
+                        new ArrayList<>(1),
+                        new HashMap<>(2),
+                        batch.sentBefore() ? Long.MIN_VALUE : batch.arrivalMillis()));
         var own = new SenderKey(batch.kind(), origin, line.isOvertaken(batch));
         boolean alone = !mayShareConnections || line.open.containsKey(own) || framing.mayLookCounted(batch);
         var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);

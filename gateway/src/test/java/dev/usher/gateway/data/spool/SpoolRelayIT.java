@@ -191,6 +191,7 @@ class SpoolRelayIT {
             gateway.setHealth("a", DirectorHealth.UP);
             Sockets.write(sender, "a".repeat(2000) + "\n");
             Sockets.readToEnd(director.accept());
+            gateway.awaitPeriodicRun();
             time.setSpeed(30);
 
             Sockets.write(sender, "b".repeat(2000) + "\n");

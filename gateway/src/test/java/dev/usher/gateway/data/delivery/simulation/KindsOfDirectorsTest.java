@@ -6,6 +6,7 @@ import dev.usher.gateway.data.delivery.simulation.SimulatedCollector.Condition;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Closing;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Traits;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,28 @@ class KindsOfDirectorsTest {
         send(gateway, 30);
 
         assertThat(gateway.world.stored()).isEmpty();
+    }
+
+    @Test
+    void anUnsteadyWallClockDoesNotReorderAReplay() {
+        var gateway = start(Transport.TCP, SimulatedSetup.AMPLE_BYTES, Traits.USUAL);
+        var world = gateway.world;
+        world.devicesDisconnect = false;
+        world.audit.allowResends();
+        gateway.receive(0, 12);
+        world.time.pass(100);
+        var error = new AtomicLong();
+        world.time.wallClockError = () -> error.addAndGet(-20);
+        world.directors.getFirst().become(Condition.DEAD);
+        world.time.pass(2_000);
+
+        world.directors.getFirst().become(Condition.RUNNING);
+        world.time.pass(20_000);
+
+        assertThat(world.audit.messages())
+                .allMatch(each -> each.sends == 2)
+                .extracting(each -> each.lastResend)
+                .isSorted();
     }
 
     @Test

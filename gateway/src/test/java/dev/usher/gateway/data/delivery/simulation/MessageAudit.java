@@ -44,6 +44,7 @@ final class MessageAudit {
         boolean settled;
 
         int sends;
+        long lastResend;
 
         @Nullable
         SimulatedStream lastWay;
@@ -104,7 +105,7 @@ final class MessageAudit {
     void onSent(Message message) {
         trace.note("sent", message);
         if (message.sends++ > 0) {
-            resends++;
+            message.lastResend = ++resends;
             require(mayResend && !message.settled, "sent again without a reason", message);
         }
         if (!message.read && highestSent[message.device] > message.number) {

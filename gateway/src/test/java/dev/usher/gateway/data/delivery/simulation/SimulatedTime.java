@@ -5,12 +5,14 @@ import dev.usher.foundation.time.Timers;
 import java.time.Duration;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /// The clock and the events of one schedule. The nanoseconds start next to overflow.
 final class SimulatedTime implements Ticker {
     private static final long ORIGIN = Long.MAX_VALUE - 2_000_000_000L;
 
     private final PriorityQueue<Event> events = new PriorityQueue<>();
+    LongSupplier wallClockError = () -> 0;
     private long elapsed;
     private long number;
 
@@ -28,7 +30,7 @@ final class SimulatedTime implements Ticker {
 
     @Override
     public long epochMillis() {
-        return 1_800_000_000_000L + millis();
+        return 1_800_000_000_000L + millis() + wallClockError.getAsLong();
     }
 
     long millis() {
