@@ -123,6 +123,7 @@ final class GracefulShutdown {
         dataPlane.closeIdleDownstream();
         boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
         dataPlane.spools().close();
+        dataPlane.overview().measureNow();
         var losses = describe(LostMessages.read(meters).since(lostBefore));
         LOG.log(
                 losses.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,

@@ -30,6 +30,9 @@ public final class FixedOverview implements GatewayOverview {
     }
 
     @Override
+    public void afterEachStep(Runnable observer) {}
+
+    @Override
     public List<Finding> findings() {
         return TrafficVerdict.of(listeners, List.of(), List.of());
     }

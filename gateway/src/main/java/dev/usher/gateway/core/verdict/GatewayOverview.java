@@ -12,6 +12,10 @@ public interface GatewayOverview {
 
     List<ListenerFigures> listeners();
 
+    /// Runs `observer` whenever [#listeners] has a new step, the last time at the end of an orderly stop. The observer
+    /// must not block.
+    void afterEachStep(Runnable observer);
+
     /// When the last step ended.
     long measuredEpochMillis();
 

@@ -3,12 +3,14 @@ package dev.usher.gateway.core.verdict;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public record ListenerFigures(
 
     /// @param held for each cluster for which messages have waited a while, how full their fullest queue is, up to 1
     /// @param waiting how many were in memory and not confirmed at the end of the step
+    /// @param slowed some of the senders that their rate has held back
     public record Step(
             double seconds,
             ListenerFlow flow,
@@ -46,7 +49,8 @@ public record ListenerFigures(
             long waiting,
             long spoolBytes,
             @Nullable Obstacle obstacle,
-            @Nullable SuspectMessages suspect) {
+            @Nullable SuspectMessages suspect,
+            Set<IpAddress> slowed) {
         /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
         public Step blaming(ClusterName cluster) {
             return withTroubles(each -> each.cluster() == null ? each.at(cluster) : each);
@@ -56,7 +60,7 @@ public record ListenerFigures(
             var changed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach(
                     (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
-            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle, suspect);
+            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle, suspect, slowed);
         }
     }
 

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param count with what is refused
 /// @param refused or lost
 /// @param cause the code of its last [Trouble]
+/// @param lost the part of `refused` that nobody will send again
+/// @param slowed whether its rate holds it back
 public record SenderRate(
         By by,
         String name,
@@ -18,7 +20,9 @@ public record SenderRate(
         double count,
         double bytes,
         double refused,
-        @Nullable String cause) {
+        @Nullable String cause,
+        double lost,
+        boolean slowed) {
     /// So many senders of each listener are reported for each [Ranking].
     public static final int LISTED_MAX = 50;
 

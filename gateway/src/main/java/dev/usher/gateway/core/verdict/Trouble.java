@@ -5,6 +5,9 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One reason for which traffic of a listener was not delivered. *Immutable.*
@@ -37,24 +40,46 @@ public record Trouble(
     /// @param known the part that concerned senders which were served before, or have shown a token
     /// @param sender one that it concerned, if possible a known one
     /// @param director the last one that was at fault
+    /// @param senders those that it concerned most, with amounts that are too low if there were many
+    /// @param quote the words of a Director's answer
     public record Occurrences(
             long all,
             long known,
             @Nullable IpAddress sender,
-            @Nullable DirectorName director) {
+            @Nullable DirectorName director,
+            Map<IpAddress, Long> senders,
+            @Nullable String quote) {
         public static final Occurrences NONE = new Occurrences(0, 0, null);
 
+        private static final int SENDERS_MAX = 32;
+
+        public Occurrences {
+            senders = senders.size() <= SENDERS_MAX
+                    ? Map.copyOf(senders)
+                    : senders.entrySet().stream()
+                            .sorted(Map.Entry.<IpAddress, Long>comparingByValue()
+                                    .reversed())
+                            .limit(SENDERS_MAX)
+                            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+
         public Occurrences(long all, long known, @Nullable IpAddress sender) {
-            this(all, known, sender, null);
+            this(all, known, sender, null, sender == null ? Map.of() : Map.of(sender, all), null);
         }
 
         public Occurrences plus(Occurrences later) {
             boolean keeps = later.sender == null || known > 0 && later.known == 0;
+            // A quote stays with the Director that said it.
+            var blamed = later.director == null || later.quote == null && quote != null ? this : later;
+            var both = new HashMap<>(senders);
+            later.senders.forEach((address, count) -> both.merge(address, count, Long::sum));
             return new Occurrences(
                     all + later.all,
                     known + later.known,
                     keeps ? sender : later.sender,
-                    later.director == null ? director : later.director);
+                    blamed.director,
+                    both,
+                    blamed.quote);
         }
     }
 

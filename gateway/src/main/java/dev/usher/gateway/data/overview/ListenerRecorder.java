@@ -101,7 +101,9 @@ final class ListenerRecorder {
                         rate(counts.count(), seconds),
                         Math.rint(counts.bytes() / seconds),
                         rate(counts.refused(), seconds),
-                        counts.cause())));
+                        counts.cause(),
+                        0,
+                        false)));
         return Stream.of(SenderRate.Ranking.values())
                 .flatMap(
                         ranking -> rates.stream().sorted(ranking.highestFirst()).limit(SenderRate.LISTED_MAX))

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Makes one step of a listener from its tally and the growth of its counters. *Not thread-safe.*
@@ -55,7 +56,8 @@ final class ListenerStepReader {
                 ledger == null ? tally.waitingRequests() : ledger.waiting(),
                 spoolBytes,
                 tally.obstacle,
-                suspectOf(tally));
+                suspectOf(tally),
+                Set.of());
     }
 
     /// Suspects are given up some steps after they were seen. That step names them again, for as long as it is shown.

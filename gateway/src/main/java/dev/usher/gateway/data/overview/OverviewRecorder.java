@@ -60,6 +60,7 @@ public final class OverviewRecorder implements GatewayOverview {
     private final Map<ListenerName, ListenerRecorder> recorders =
             new TreeMap<>(Comparator.comparing(ListenerName::value));
 
+    private final List<Runnable> observers = new ArrayList<>();
     private long measuredNanos;
     private volatile long measuredEpochMillis;
     private volatile List<ListenerFigures> listeners = List.of();
@@ -132,6 +133,7 @@ public final class OverviewRecorder implements GatewayOverview {
         measuredEpochMillis = epochMillis;
         listeners = List.copyOf(figures);
         findings = TrafficVerdict.of(figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()));
+        observers.forEach(Timers::runAndLogExceptions);
     }
 
     /// Returns the clusters to which routes lead.
@@ -191,6 +193,11 @@ public final class OverviewRecorder implements GatewayOverview {
             case RESET -> Stream.of(UnusualClose.RESET);
             case ONE_AT_A_TIME -> Stream.of(UnusualClose.ONE_AT_A_TIME);
         };
+    }
+
+    @Override
+    public synchronized void afterEachStep(Runnable observer) {
+        observers.add(observer);
     }
 
     @Override

@@ -107,7 +107,7 @@ public final class ListenerTally {
 
     /// Names the Director that was at fault in a trouble that was just counted.
     public void blame(Trouble trouble, DirectorName director) {
-        addTrouble(trouble, new Trouble.Occurrences(0, 0, null, director));
+        addTrouble(trouble, new Trouble.Occurrences(0, 0, null, director, Map.of(), null));
     }
 
     /// Notes the loss, or the early end, of what is also counted as served.

@@ -35,8 +35,8 @@ class StatusPrinterTest {
                 .mapToObj(i -> new ListenerFigures(
                         new ListenerName("in-" + i), sample.unit(), List.of(), true, sample.steps(), null))
                 .toList();
-        overview.top =
-                List.of(new SenderRate(SenderRate.By.ADDRESS, "\u202e\r", sample.name(), sample.unit(), 1, 1, 0, null));
+        overview.top = List.of(new SenderRate(
+                SenderRate.By.ADDRESS, "\u202e\r", sample.name(), sample.unit(), 1, 1, 0, null, 0, false));
         var estate = EstateOverviews.alone(
                 new LocalGateway(
                         GatewayInstance.parse("edge"),

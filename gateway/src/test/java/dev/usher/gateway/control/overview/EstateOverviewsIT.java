@@ -124,7 +124,16 @@ class EstateOverviewsIT {
 
     private static SenderRate rate(String address, double count) {
         return new SenderRate(
-                SenderRate.By.ADDRESS, address, SampleFigures.LISTENER, TrafficUnit.MESSAGES, count, 0, 0, null);
+                SenderRate.By.ADDRESS,
+                address,
+                SampleFigures.LISTENER,
+                TrafficUnit.MESSAGES,
+                count,
+                0,
+                0,
+                null,
+                0,
+                false);
     }
 
     private OverviewSum sum(boolean withSenders) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the last minute of the listener `syslog`, whose cluster is `logs`.
@@ -26,7 +27,8 @@ public final class SampleFigures {
 
     public SampleFigures delivers(int count, int times) {
         steps.addAll(Collections.nCopies(
-                times, new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, null, null)));
+                times,
+                new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, null, null, Set.of())));
         return this;
     }
 
@@ -43,23 +45,25 @@ public final class SampleFigures {
                         0,
                         0,
                         null,
-                        null)));
+                        null,
+                        Set.of())));
         return this;
     }
 
     SampleFigures holds(long messages, double fill) {
-        steps.add(
-                new ListenerFigures.Step(2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, null, null));
+        steps.add(new ListenerFigures.Step(
+                2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, null, null, Set.of()));
         return this;
     }
 
     SampleFigures suspects(SuspectMessages suspect) {
-        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, null, suspect));
+        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, null, suspect, Set.of()));
         return this;
     }
 
     SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
-        steps.add(new ListenerFigures.Step(2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes, null, null));
+        steps.add(new ListenerFigures.Step(
+                2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes, null, null, Set.of()));
         spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);
         return this;
     }
