@@ -15,7 +15,6 @@ import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.api.server.LocalApiServer;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
-import dev.usher.gateway.control.overview.OverviewWriter;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.GatewayReportWriter;
@@ -145,8 +144,7 @@ final class AdminBuilder {
         var local = new LocalGateway(
                 instance, store, report, data.dataPlane().trafficRecorder()::history, overview, context.ticker());
         if (store != null) {
-            new GatewayReportWriter(local, store).start(context.timers());
-            var writer = new OverviewWriter(local, store);
+            var writer = new GatewayReportWriter(local, store);
             writer.start(context.timers());
             context.onStop(() -> {
                 // Drops without a cause show one step late.

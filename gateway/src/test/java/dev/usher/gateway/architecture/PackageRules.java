@@ -40,14 +40,6 @@ record PackageRules(String root) {
             Map.entry("gateway.core.verdict", List.of("gateway.core")),
             dataPlane("tally", "state"),
             dataPlane("overview", "environment listener loop observability state tally"),
-            Map.entry(
-                    "gateway.control.overview",
-                    List.of(
-                            "gateway.core",
-                            "gateway.control.api.json",
-                            "gateway.control.report",
-                            "gateway.control.store",
-                            "foundation.time")),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.config",

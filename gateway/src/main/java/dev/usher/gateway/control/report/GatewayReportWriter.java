@@ -5,21 +5,40 @@ import static dev.usher.gateway.core.status.TrafficSeries.STEPS;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.verdict.HistorySpan;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/// Stores this gateway's report and traffic after each step of the traffic history, in one transaction. Steps that
-/// could not be stored are stored with the next one. An idle gateway writes once a minute.
+/// Stores this gateway's new steps of traffic, and the parts of its report and overview that have changed, in one
+/// transaction. What could not be stored is stored with the next step. An idle gateway writes each part once a
+/// minute.
 ///
 /// *Thread-safe:* one write runs at a time, and passes an immutable state on to the next.
 public final class GatewayReportWriter {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// An unchanged report is stored again after this time, as a backup may have been restored.
-    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+    /// An unchanged part is stored again after this time, so that its age shows whether the gateway still writes, and
+    /// as a backup may have been restored.
+    static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+
+    private static final Duration TRAFFIC_KEPT_TIME =
+            GatewayDirectory.LISTED_TIME.plus(REFRESH_INTERVAL.multipliedBy(2));
+    private static final Duration OVERVIEW_KEPT_TIME = Duration.ofHours(25);
+    private static final long LAST_WRITE_SECONDS = 1;
+
+    /// The part that has a table of its own.
+    private static final String REPORT = "report";
 
     /// A smaller change of the clocks' difference is taken for the delay of a query.
     private static final long CLOCK_TOLERANCE_MILLIS = 1000;
@@ -27,18 +46,24 @@ public final class GatewayReportWriter {
     private final LocalGateway local;
     private final Store store;
     private CompletableFuture<Progress> progress;
-    private long attemptedEndMillis;
+    private List<Long> attemptedEndsMillis = List.of();
+    private boolean stopped;
 
     /// @param localEndMillis when the last step that needs no more writing ended, by this gateway's clock
     /// @param storeEndMillis when some earlier step ended, by the database's clock
     private record Progress(
-            @Nullable GatewayReport report, long refreshDueNanos, long localEndMillis, long storeEndMillis) {}
+            Map<String, Stored> parts, long cleanUpDueNanos, long localEndMillis, long storeEndMillis) {}
+
+    private record Stored(String content, long nanos) {}
+
+    /// @param pauseMillis the least time between two writes
+    private record Part(String name, long pauseMillis, Supplier<Record> content) {}
 
     public GatewayReportWriter(LocalGateway local, Store store) {
         this.local = local;
         this.store = store;
         this.progress = CompletableFuture.completedFuture(
-                new Progress(null, local.ticker().nanos(), 0, 0));
+                new Progress(Map.of(), local.ticker().nanos(), 0, 0));
     }
 
     public void start(Timers timers) {
@@ -47,53 +72,104 @@ public final class GatewayReportWriter {
 
     /// Completes when the write has ended, whatever its outcome.
     synchronized CompletableFuture<?> writeIfDue() {
-        var history = local.traffic().get();
-        if (progress.isDone() && history.endEpochMillis() != attemptedEndMillis) {
-            attemptedEndMillis = history.endEpochMillis();
-            var before = progress.resultNow();
-            progress = write(before, history).exceptionally(_ -> before);
+        var ends =
+                List.of(local.traffic().get().endEpochMillis(), local.overview().measuredEpochMillis());
+        if (!stopped && progress.isDone() && !ends.equals(attemptedEndsMillis)) {
+            attemptedEndsMillis = ends;
+            progress = write(progress.resultNow(), false);
         }
         return progress;
     }
 
-    private CompletableFuture<Progress> write(Progress before, TrafficHistory history) {
-        var report = local.report().get();
+    /// Tells the other gateways that this one is not stale but gone. Blocks for a moment.
+    public synchronized void stop() {
+        stopped = true;
+        progress.thenCompose(before -> write(before, true))
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, LAST_WRITE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private CompletableFuture<Progress> write(Progress before, boolean last) {
         long nowNanos = local.ticker().nanos();
+        var history = local.traffic().get();
         long localEnd = history.endEpochMillis();
-        int steps = Math.clamp(wholeSteps(localEnd - before.localEndMillis), 1, STEPS);
-        boolean refresh = nowNanos - before.refreshDueNanos >= 0;
-        boolean reportDue = refresh || !report.equals(before.report);
-        if (!reportDue && steps == 1 && StoredTraffic.format(history, STEPS - 1).isEmpty()) {
+        var traffic = stepsSince(before.localEndMillis, history);
+        var due = due(last ? Map.of() : before.parts, parts(!traffic.isEmpty(), last), nowNanos);
+        if (due.isEmpty() && traffic.stream().allMatch(String::isEmpty)) {
             return CompletableFuture.completedFuture(
-                    new Progress(report, before.refreshDueNanos, localEnd, before.storeEndMillis));
+                    new Progress(before.parts, before.cleanUpDueNanos, localEnd, before.storeEndMillis));
         }
-        return store.writeInternalState(transaction -> {
-            var rows = transaction.gatewayReports();
+        var parts = new HashMap<>(before.parts);
+        parts.putAll(due);
+        var written = store.writeInternalState(transaction -> {
             long storeEnd = steadyEnd(
                     transaction.databaseEpochMillis() - (local.ticker().epochMillis() - localEnd),
                     before.storeEndMillis);
-            for (int age = 0; age < steps; age++) {
-                var traffic = StoredTraffic.format(history, STEPS - 1 - age);
-                if (!traffic.isEmpty()) {
-                    rows.addTraffic(local.instance(), storeEnd / STEP_MILLIS - age, traffic);
-                }
+            putRows(transaction.gatewayReports(), due, traffic, storeEnd / STEP_MILLIS);
+            if (nowNanos - before.cleanUpDueNanos < 0) {
+                return new Progress(parts, before.cleanUpDueNanos, localEnd, storeEnd);
             }
-            if (reportDue) {
-                rows.putReport(local.instance(), RecordEncoder.encode(report).encode());
-            }
-            if (refresh) {
-                long oldest = storeEnd
-                        - GatewayDirectory.LISTED_TIME
-                                .plus(REFRESH_INTERVAL.multipliedBy(2))
-                                .toMillis();
-                rows.removeBefore(oldest, oldest / STEP_MILLIS);
-            }
-            return new Progress(
-                    report,
-                    refresh ? nowNanos + REFRESH_INTERVAL.toNanos() : before.refreshDueNanos,
-                    localEnd,
-                    storeEnd);
+            long oldest = storeEnd - TRAFFIC_KEPT_TIME.toMillis();
+            transaction.gatewayReports().removeBefore(oldest, oldest / STEP_MILLIS);
+            return new Progress(parts, nowNanos + REFRESH_INTERVAL.toNanos(), localEnd, storeEnd);
         });
+        return written.exceptionally(_ -> before);
+    }
+
+    private void putRows(
+            GatewayReportRows.Writer rows, Map<String, Stored> parts, List<String> traffic, long lastStep) {
+        for (int age = 0; age < traffic.size(); age++) {
+            if (!traffic.get(age).isEmpty()) {
+                rows.addTraffic(local.instance(), lastStep - age, traffic.get(age));
+            }
+        }
+        parts.forEach((name, part) -> {
+            if (name.equals(REPORT)) {
+                rows.putReport(local.instance(), part.content);
+            } else {
+                rows.putOverview(local.instance(), name, part.content, OVERVIEW_KEPT_TIME);
+            }
+        });
+    }
+
+    /// The newest step comes first.
+    private static List<String> stepsSince(long endMillis, TrafficHistory history) {
+        long millis = history.endEpochMillis() - endMillis;
+        return IntStream.range(0, millis == 0 ? 0 : Math.clamp(wholeSteps(millis), 1, STEPS))
+                .mapToObj(age -> StoredTraffic.format(history, STEPS - 1 - age))
+                .toList();
+    }
+
+    private List<Part> parts(boolean newTrafficStep, boolean last) {
+        var overview = local.overview();
+        var parts = new ArrayList<Part>();
+        if (newTrafficStep && !last) {
+            parts.add(new Part(REPORT, 0, local.report()::get));
+        }
+        parts.add(new Part(OverviewParts.VERDICT, 0, () -> OverviewParts.verdict(overview, last)));
+        parts.add(new Part(OverviewParts.SENDERS, 0, () -> OverviewParts.senders(overview)));
+        for (var span : HistorySpan.values()) {
+            long pauseMillis = Math.min(span.stepMillis, REFRESH_INTERVAL.toMillis());
+            parts.add(new Part(span.code, pauseMillis, () -> OverviewParts.history(overview, span, last)));
+        }
+        return parts;
+    }
+
+    private static Map<String, Stored> due(Map<String, Stored> before, List<Part> parts, long nowNanos) {
+        var due = new LinkedHashMap<String, Stored>();
+        for (var part : parts) {
+            var earlier = before.get(part.name);
+            long ageMillis = earlier == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(nowNanos - earlier.nanos);
+            if (ageMillis < part.pauseMillis) {
+                continue;
+            }
+            var content = RecordEncoder.encode(part.content.get()).encode();
+            if (earlier == null || ageMillis >= REFRESH_INTERVAL.toMillis() || !content.equals(earlier.content)) {
+                due.put(part.name, new Stored(content, nowNanos));
+            }
+        }
+        return due;
     }
 
     /// Keeps the ends whole steps apart. Otherwise two steps that end near a boundary could get the same number.

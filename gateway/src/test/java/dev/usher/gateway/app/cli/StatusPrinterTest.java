@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.api.json.RecordEncoder;
-import dev.usher.gateway.control.overview.EstateOverviews;
-import dev.usher.gateway.control.overview.OverviewSum;
-import dev.usher.gateway.control.overview.SenderSum;
+import dev.usher.gateway.control.report.EstateOverviews;
 import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.report.OverviewSum;
+import dev.usher.gateway.control.report.SenderSum;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.TrafficHistory;

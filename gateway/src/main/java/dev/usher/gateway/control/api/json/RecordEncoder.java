@@ -42,14 +42,14 @@ public final class RecordEncoder {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface NullIfEmpty {}
 
-    private record Field(String key, Method accessor, boolean time) {}
+    record Field(String key, Method accessor, boolean time) {}
 
     private RecordEncoder() {}
 
     /// Throws IllegalArgumentException for a component of a type that has no JSON form.
     public static JsonObject encode(Record record) {
         var json = new JsonObject();
-        for (var field : FIELDS_BY_TYPE.computeIfAbsent(record.getClass(), RecordEncoder::fields)) {
+        for (var field : fieldsOf(record.getClass())) {
             var accessor = field.accessor;
             var value = encodeValue(read(accessor, record));
             if (accessor.isAnnotationPresent(Flattened.class)) {
@@ -70,13 +70,22 @@ public final class RecordEncoder {
         return Instant.ofEpochMilli(epochMillis).toString();
     }
 
+    /// The form of every enum in the API.
+    public static String code(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    static List<Field> fieldsOf(Class<?> type) {
+        return FIELDS_BY_TYPE.computeIfAbsent(type, RecordEncoder::fields);
+    }
+
     private static @Nullable Object encodeValue(@Nullable Object value) {
         return switch (value) {
             case null -> null;
             case String _, Number _, Boolean _, JsonObject _ -> value;
             case ClusterName _, DirectorName _, ListenerName _, ServiceName _, TokenName _ -> value.toString();
             case Instant time -> time.toString();
-            case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
+            case Enum<?> constant -> code(constant);
             case Record record -> encode(record);
             case Collection<?> items -> {
                 var json = new JsonArray();

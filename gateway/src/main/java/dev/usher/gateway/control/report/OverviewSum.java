@@ -1,19 +1,17 @@
-package dev.usher.gateway.control.overview;
+package dev.usher.gateway.control.report;
 
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFlow;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,15 +23,22 @@ import org.jspecify.annotations.Nullable;
 public record OverviewSum(
         String state,
         String severity,
-        List<JsonObject> findings,
+        List<SharedFinding> findings,
         List<Listener> listeners,
         @Flattened EstateOverviews.Coverage coverage) {
-    private static final Comparator<JsonObject> WORST_FIRST = byRank("severity", Finding.Severity.values())
-            .thenComparing(byRank("state", Finding.State.values()))
-            .thenComparingDouble(each -> -each.getDouble("rate"));
+    /// @param gateways those that have the finding
+    record SharedFinding(@Flattened StoredFinding finding, List<String> gateways) {
+        SharedFinding plus(SharedFinding other) {
+            return new SharedFinding(
+                    finding,
+                    Stream.concat(gateways.stream(), other.gateways.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
 
     record Listener(
-            String name,
+            ListenerName name,
             String unit,
             ListenerFlow perSecond,
             long waiting,
@@ -45,41 +50,41 @@ public record OverviewSum(
     public static OverviewSum of(EstateOverviews estate, @Nullable HistorySpan span, boolean withSenders) {
         var history = span == null ? null : new HistorySum(estate, span);
         var listeners = estate.verdicts().values().stream()
-                .flatMap(verdict -> OverviewParts.objects(verdict, "listeners"))
-                .collect(Collectors.groupingBy(each -> each.getString("name"), TreeMap::new, Collectors.toList()))
+                .flatMap(verdict -> verdict.listeners().stream())
+                .collect(Collectors.groupingBy(OverviewParts.Listener::name, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(parts -> sum(parts, history))
                 .toList();
         var findings = findings(estate);
-        if (findings.stream().allMatch(each -> each.getString("severity").equals("active"))) {
+        if (findings.stream().allMatch(each -> each.finding.isNote())) {
             findings.addFirst(at(
                     estate.coverage().gateways(),
                     TrafficVerdict.allDelivered(Stream.of(TrafficUnit.values())
                             .collect(Collectors.toMap(unit -> unit, unit -> delivered(listeners, unit))))));
         }
         if (!withSenders) {
-            findings.forEach(each -> each.putNull("sender"));
+            findings.replaceAll(each -> new SharedFinding(each.finding.withoutSender(), each.gateways));
         }
         return new OverviewSum(
-                findings.getFirst().getString("state"),
-                findings.getFirst().getString("severity"),
+                findings.getFirst().finding.state(),
+                findings.getFirst().finding.severity(),
                 findings.stream().limit(OverviewParts.FINDINGS_MAX).toList(),
                 listeners,
                 estate.coverage());
     }
 
-    private static Listener sum(List<JsonObject> parts, @Nullable HistorySum history) {
-        var name = parts.getFirst().getString("name");
+    private static Listener sum(List<OverviewParts.Listener> parts, @Nullable HistorySum history) {
+        var name = parts.getFirst().name();
         return new Listener(
                 name,
-                parts.getFirst().getString("unit"),
+                parts.getFirst().unit(),
                 parts.stream()
-                        .map(each -> OverviewParts.flow(each.getJsonArray("per_second")))
+                        .map(each -> OverviewParts.flow(each.perSecond()))
                         .reduce(ListenerFlow.IDLE, ListenerFlow::plus)
                         .times(1),
-                parts.stream().mapToLong(each -> each.getLong("waiting")).sum(),
-                parts.stream().mapToLong(each -> each.getLong("spooled")).sum(),
+                parts.stream().mapToLong(OverviewParts.Listener::waiting).sum(),
+                parts.stream().mapToLong(OverviewParts.Listener::spooled).sum(),
                 history == null ? null : history.of(name));
     }
 
@@ -91,11 +96,11 @@ public record OverviewSum(
     }
 
     /// What several gateways find stands once, with the figures of the one that is worst off, which is named first.
-    private static List<JsonObject> findings(EstateOverviews estate) {
-        var all = new ArrayList<JsonObject>();
+    private static List<SharedFinding> findings(EstateOverviews estate) {
+        var all = new ArrayList<SharedFinding>();
         estate.verdicts()
-                .forEach((gateway, verdict) -> OverviewParts.objects(verdict, "findings")
-                        .forEach(each -> all.add(each.copy().put("gateways", JsonArray.of(gateway.name())))));
+                .forEach((gateway, verdict) ->
+                        verdict.findings().forEach(each -> all.add(new SharedFinding(each, List.of(gateway.name())))));
         estate.stale()
                 .forEach((name, why) -> all.add(at(
                         List.of(name),
@@ -108,17 +113,13 @@ public record OverviewSum(
                             "other gateways are not shown",
                             "Ask each gateway itself; API tokens need no store.")));
         }
-        all.sort(WORST_FIRST);
-        var distinct = new LinkedHashMap<List<String>, JsonObject>();
-        for (var finding : all) {
-            var key = Stream.of("state", "cause", "clusters")
-                    .map(field -> finding.getValue(field).toString())
-                    .toList();
-            var gateways = distinct.computeIfAbsent(key, _ -> finding).getJsonArray("gateways");
-            var gateway = finding.getJsonArray("gateways").getString(0);
-            if (!gateways.contains(gateway)) {
-                gateways.add(gateway);
-            }
+        all.sort(Comparator.comparing(SharedFinding::finding, StoredFinding.WORST_FIRST));
+        var distinct = new LinkedHashMap<List<?>, SharedFinding>();
+        for (var each : all) {
+            var finding = each.finding;
+            var key = List.of(
+                    finding.state(), finding.words().cause(), finding.subject().clusters());
+            distinct.merge(key, each, SharedFinding::plus);
         }
         return new ArrayList<>(distinct.values());
     }
@@ -134,15 +135,7 @@ public record OverviewSum(
                 null);
     }
 
-    private static JsonObject at(List<String> gateways, Finding finding) {
-        return OverviewParts.encode(finding).put("gateways", new JsonArray(new ArrayList<>(gateways)));
-    }
-
-    /// A value of a later version comes first.
-    private static Comparator<JsonObject> byRank(String key, Enum<?>[] values) {
-        var codes = Stream.of(values)
-                .map(value -> value.name().toLowerCase(Locale.ROOT))
-                .toList();
-        return Comparator.comparingInt(each -> codes.indexOf(each.getString(key)));
+    private static SharedFinding at(List<String> gateways, Finding finding) {
+        return new SharedFinding(StoredFinding.of(finding), gateways);
     }
 }

@@ -1,11 +1,10 @@
-package dev.usher.gateway.control.overview;
+package dev.usher.gateway.control.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.api.json.RecordEncoder;
-import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
@@ -18,9 +17,11 @@ import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.testkit.FixedOverview;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Two gateways on one store.
 class EstateOverviewsIT {
@@ -42,13 +45,13 @@ class EstateOverviewsIT {
     private final FixedOverview here = new FixedOverview();
     private final FixedOverview there = new FixedOverview();
     private final LocalGateway local;
-    private final OverviewWriter writer;
+    private final GatewayReportWriter writer;
 
     EstateOverviewsIT(@TempDir Path folder) throws SQLException {
         file = folder.resolve("usher.db");
         store = SqlStore.open(new DatabaseLocation.Sqlite(file), Ticker.system());
         local = gateway("edge-1 a", here);
-        writer = new OverviewWriter(gateway("edge-2 b", there), store);
+        writer = new GatewayReportWriter(gateway("edge-2 b", there), store);
         update("update gateway set seen = seen + 60000");
         here.listeners = List.of(new SampleFigures().delivers(100, 3).build());
         there.listeners = here.listeners;
@@ -62,17 +65,19 @@ class EstateOverviewsIT {
 
     @Test
     void ratesAddUpAndALateHistoryLeavesNoDip() {
-        writer.writeIfMeasured().join();
+        writer.writeIfDue().join();
 
-        assertThat(sum(true).findings().getFirst().getString("effect")).isEqualTo("delivering 100 messages a second");
+        assertThat(sum(true).findings().getFirst().finding().words().effect())
+                .isEqualTo("delivering 100 messages a second");
         assertThat(history()).endsWith(0.0, 50.0, 50.0, 50.0);
     }
 
     @Test
     void theLossOfAnotherGatewayIsTheVerdictAlsoAfterItsStop() {
         there.listeners = List.of(new SampleFigures().fails(LOSS, true, 0, 1).build());
-        writer.writeIfMeasured().join();
-        assertThat(sum(true).findings().getFirst().encode()).contains("losing", "edge-2", "0.0.0.7");
+        writer.writeIfDue().join();
+        assertThat(RecordEncoder.encode(sum(true).findings().getFirst()).encode())
+                .contains("losing", "edge-2", "0.0.0.7");
         assertThat(RecordEncoder.encode(sum(false)).encode()).doesNotContain("0.0.0.7");
 
         writer.stop();
@@ -81,11 +86,11 @@ class EstateOverviewsIT {
 
     @Test
     void aGatewayWithoutCurrentFiguresIsStaleUnlessItHasStopped() throws SQLException {
-        assertThat(sum(true).findings().getFirst().getString("text")).contains("edge-2 is starting");
+        assertThat(sum(true).findings().getFirst().finding().text()).contains("edge-2 is starting");
 
-        writer.writeIfMeasured().join();
+        writer.writeIfDue().join();
         update("update gateway set seen = seen - 120000");
-        assertThat(sum(true).findings().getFirst().getString("text")).contains("edge-2 has died");
+        assertThat(sum(true).findings().getFirst().finding().text()).contains("edge-2 has died");
 
         writer.stop();
         assertThat(sum(true).state()).isEqualTo("all_delivered");
@@ -94,11 +99,11 @@ class EstateOverviewsIT {
 
     @Test
     void whatHasNotChangedIsNotWrittenAgain() throws SQLException {
-        writer.writeIfMeasured().join();
+        writer.writeIfDue().join();
         assertThat(update("delete from gateway_overview")).isEqualTo(4);
 
         there.history = here.history;
-        writer.writeIfMeasured().join();
+        writer.writeIfDue().join();
 
         assertThat(update("delete from gateway_overview")).isZero();
     }
@@ -110,16 +115,63 @@ class EstateOverviewsIT {
         there.silent = Stream.of("10.0.0.2", "10.0.0.3")
                 .map(each -> new SilentSender(each, SampleFigures.LISTENER, 1, 2000))
                 .toList();
-        writer.writeIfMeasured().join();
+        writer.writeIfDue().join();
 
         var sum = SenderSum.of(
                 EstateOverviews.withSenders(local).join(),
                 new SenderSum.Query("address", "count", null, 10),
                 Map.of("10.0.0.3", "fw"));
 
-        assertThat(sum.items()).map(each -> each.getDouble("count")).containsExactly(7.0, 5.0);
-        assertThat(sum.silent()).map(each -> each.getString("device")).containsExactly("fw");
+        assertThat(sum.items()).map(each -> each.rate().count()).containsExactly(7.0, 5.0);
+        assertThat(sum.silent()).map(SenderSum.Silent::device).containsExactly("fw");
         assertThat(sum.silentTotal()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"losing, error, messages, ''", "melting, fatal, spans, '\"later\": [{}],'"})
+    void rowsOfAnEarlierAndOfALaterReleaseAreRead(String state, String severity, String unit, String laterField) {
+        var finding = """
+                "state": "%s", "severity": "%s", "text": "a: b", "cause": "a", "effect": "b", "next_step": "c",
+                "rate": 1.5, "unit": "%s", "seconds_until_full": null, "listener": "far", "clusters": ["west"],
+                "code": "x", "sender": "10.0.0.1", "director": "d1"
+                """.formatted(state, severity, unit);
+        putRow("verdict", """
+                {%1$s "stopped": false, "findings": [{%1$s %2$s}], "listeners": [{%1$s "name": "far", "unit": "%3$s",
+                 "per_second": [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], "waiting": 4, "spooled": 5}]}
+                """.formatted(laterField, finding, unit));
+        putRow("senders", """
+                {"top": [{%1$s "by": "address", "name": "10.0.0.1", "listener": "far", "unit": "%2$s", "count": 3.0,
+                          "bytes": 9.0, "refused": 1.0, "cause": null}],
+                 "silent": [{%1$s "address": "10.0.0.2", "listener": "far", "last_seen_at": "1970-01-01T00:00:01Z",
+                             "usual_gap_ms": 2000}], "silent_counts": {"far": 7}}
+                """.formatted(laterField, unit));
+
+        var overview = sum(true);
+        var senders = SenderSum.of(
+                EstateOverviews.withSenders(local).join(),
+                new SenderSum.Query("address", "count", "far", 10),
+                Map.of());
+
+        assertThat(new JsonObject(RecordEncoder.encode(overview.findings().getFirst())
+                                .encode())
+                        .getMap())
+                .containsAllEntriesOf(new JsonObject("{" + finding + "}").getMap());
+        assertThat(overview.listeners().getFirst().perSecond().lost().count()).isEqualTo(11);
+        assertThat(senders.items()).map(each -> each.rate().unit()).containsExactly(unit);
+        assertThat(senders.silent())
+                .map(each -> each.sender().lastSeenEpochMillis())
+                .containsExactly(1000L);
+        assertThat(senders.silentTotal()).isEqualTo(7);
+    }
+
+    private void putRow(String part, String content) {
+        store.writeInternalState(transaction -> {
+                    transaction
+                            .gatewayReports()
+                            .putOverview(GatewayInstance.parse("edge-2 b"), part, content, Duration.ofHours(1));
+                    return 0;
+                })
+                .join();
     }
 
     private static SenderRate rate(String address, double count) {

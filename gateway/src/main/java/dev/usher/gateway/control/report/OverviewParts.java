@@ -1,7 +1,6 @@
-package dev.usher.gateway.control.overview;
+package dev.usher.gateway.control.report;
 
 import dev.usher.gateway.control.api.json.RecordEncoder;
-import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
@@ -11,8 +10,6 @@ import dev.usher.gateway.core.verdict.ListenerFlow;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficUnit;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,64 +17,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// The JSON in which a process stores its overview. The API adds up these objects, also that of its own process. A
+/// The records that a process stores of its overview, as JSON. The API adds them up with those of its own process. A
 /// later version may add fields and values.
 final class OverviewParts {
     static final String VERDICT = "verdict";
     static final String SENDERS = "senders";
     static final int FINDINGS_MAX = 100;
 
-    private record VerdictPart(boolean stopped, List<JsonObject> findings, List<Listener> listeners) {}
+    record VerdictPart(boolean stopped, List<StoredFinding> findings, List<Listener> listeners) {}
 
-    private record FindingJson(
-            Finding.State state,
-            Finding.Severity severity,
-            String text,
-            @Flattened Finding.Words words,
-            double rate,
-            TrafficUnit unit,
-            @Nullable Long secondsUntilFull,
-            @Flattened Finding.Subject subject) {}
+    record Listener(ListenerName name, String unit, List<Double> perSecond, long waiting, long spooled) {}
 
-    private record Listener(ListenerName name, TrafficUnit unit, List<Double> perSecond, long waiting, long spooled) {}
-
-    private record SendersPart(List<SenderRate> top, List<SilentSender> silent, Map<ListenerName, Long> silentCounts) {}
+    record SendersPart(List<StoredRate> top, List<SilentSender> silent, Map<ListenerName, Long> silentCounts) {}
 
     /// @param end when the last step was measured, in milliseconds since the epoch; 0 if that step is idle or final
-    private record HistoryPart(long end, Map<ListenerName, Map<Long, List<Double>>> listeners) {}
+    record HistoryPart(long end, Map<ListenerName, Map<Long, List<Double>>> listeners) {}
 
     private OverviewParts() {}
 
     /// Of a process that has stopped only the losses matter.
-    static JsonObject verdict(GatewayOverview overview, boolean stopped) {
+    static VerdictPart verdict(GatewayOverview overview, boolean stopped) {
         var findings = overview.findings().stream()
                 .filter(each ->
                         stopped ? each.state() == Finding.State.LOSING : each.state() != Finding.State.ALL_DELIVERED)
                 .limit(FINDINGS_MAX)
-                .map(OverviewParts::encode)
+                .map(StoredFinding::of)
                 .toList();
-        return RecordEncoder.encode(new VerdictPart(
+        return new VerdictPart(
                 stopped,
                 findings,
                 stopped
                         ? List.of()
                         : overview.listeners().stream()
                                 .map(OverviewParts::listener)
-                                .toList()));
-    }
-
-    static JsonObject encode(Finding finding) {
-        return RecordEncoder.encode(new FindingJson(
-                finding.state(),
-                finding.severity(),
-                finding.text(),
-                finding.words(),
-                Math.rint(finding.rate() * 100) / 100,
-                finding.unit(),
-                finding.secondsUntilFull(),
-                finding.subject()));
+                                .toList());
     }
 
     /// Messages that only await the next confirmation of a Director that keeps up count as delivered.
@@ -86,13 +60,13 @@ final class OverviewParts {
         var spool = figures.spool();
         return new Listener(
                 figures.name(),
-                figures.unit(),
+                RecordEncoder.code(figures.unit()),
                 numbers(figures.presentFlow()),
                 figures.unit() == TrafficUnit.MESSAGES && now.held().isEmpty() ? 0 : now.waiting(),
                 spool == null ? 0 : spool.messages());
     }
 
-    static JsonObject senders(GatewayOverview overview) {
+    static SendersPart senders(GatewayOverview overview) {
         var listed = new ArrayList<SilentSender>();
         var counts = new HashMap<ListenerName, Long>();
         overview.silentSenders().stream()
@@ -103,10 +77,11 @@ final class OverviewParts {
                         listed.add(each);
                     }
                 });
-        return RecordEncoder.encode(new SendersPart(overview.topSenders(), listed, counts));
+        return new SendersPart(
+                overview.topSenders().stream().map(StoredRate::of).toList(), listed, counts);
     }
 
-    static JsonObject history(GatewayOverview overview, HistorySpan span, boolean stopped) {
+    static HistoryPart history(GatewayOverview overview, HistorySpan span, boolean stopped) {
         var history = overview.history(span);
         var listeners = new HashMap<ListenerName, Map<Long, List<Double>>>();
         history.listeners()
@@ -115,7 +90,7 @@ final class OverviewParts {
         boolean open = !stopped
                 && listeners.values().stream()
                         .anyMatch(steps -> steps.containsKey((history.endEpochMillis() - 1) / span.stepMillis));
-        return RecordEncoder.encode(new HistoryPart(open ? history.endEpochMillis() : 0, listeners));
+        return new HistoryPart(open ? history.endEpochMillis() : 0, listeners);
     }
 
     private static List<Double> numbers(ListenerFlow flow) {
@@ -124,11 +99,11 @@ final class OverviewParts {
                 .toList();
     }
 
-    static ListenerFlow flow(JsonArray numbers) {
-        return ListenerFlow.of(i -> new ListenerFlow.Amount(numbers.getDouble(2 * i), numbers.getDouble(2 * i + 1)));
+    static ListenerFlow flow(List<Double> numbers) {
+        return ListenerFlow.of(i -> new ListenerFlow.Amount(numbers.get(2 * i), numbers.get(2 * i + 1)));
     }
 
-    static Stream<JsonObject> objects(JsonObject parent, String key) {
-        return parent.getJsonArray(key).stream().map(JsonObject.class::cast);
+    static double rounded(double rate) {
+        return Math.rint(rate * 100) / 100;
     }
 }

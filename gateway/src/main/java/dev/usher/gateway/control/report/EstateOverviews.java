@@ -1,12 +1,11 @@
-package dev.usher.gateway.control.overview;
+package dev.usher.gateway.control.report;
 
-import dev.usher.gateway.control.report.GatewayDirectory;
-import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.api.json.RecordDecoder;
+import dev.usher.gateway.control.report.OverviewParts.VerdictPart;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.GatewayReportRows.OverviewRow;
 import dev.usher.gateway.core.verdict.HistorySpan;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// @param others the one further part that was asked for, of all other processes
 public record EstateOverviews(
         LocalGateway local,
-        Map<GatewayInstance, JsonObject> verdicts,
+        Map<GatewayInstance, VerdictPart> verdicts,
         Map<String, String> stale,
         List<OverviewRow> others,
         boolean storeUnavailable) {
     private static final long AGE_MILLIS_MAX =
-            OverviewWriter.REFRESH_INTERVAL.plusSeconds(15).toMillis();
+            GatewayReportWriter.REFRESH_INTERVAL.plusSeconds(15).toMillis();
 
     /// Whose figures a response has.
     public record Coverage(List<String> gateways, List<String> staleGateways, boolean storeUnavailable) {}
@@ -81,8 +80,8 @@ public record EstateOverviews(
             expected.put(heartbeat.gateway(), GatewayDirectory.isRunning(heartbeat));
         }
         for (var row : rows.overviews(OverviewParts.VERDICT, GatewayDirectory.LISTED_TIME.multipliedBy(2))) {
-            var verdict = new JsonObject(row.content());
-            boolean stopped = verdict.getBoolean("stopped");
+            var verdict = RecordDecoder.decode(row.content(), VerdictPart.class);
+            boolean stopped = verdict.stopped();
             boolean current =
                     row.ageMillis() < AGE_MILLIS_MAX && (stopped || expected.getOrDefault(row.gateway(), false));
             if (current) {
@@ -102,7 +101,7 @@ public record EstateOverviews(
 
     boolean isRunning(GatewayInstance gateway) {
         var verdict = verdicts.get(gateway);
-        return verdict != null && !verdict.getBoolean("stopped");
+        return verdict != null && !verdict.stopped();
     }
 
     Coverage coverage() {

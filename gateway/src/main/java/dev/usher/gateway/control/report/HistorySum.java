@@ -1,9 +1,10 @@
-package dev.usher.gateway.control.overview;
+package dev.usher.gateway.control.report;
 
+import dev.usher.gateway.control.api.json.RecordDecoder;
+import dev.usher.gateway.control.report.OverviewParts.HistoryPart;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFlow;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +22,8 @@ final class HistorySum {
     private final HistorySpan span;
     private final long endMillis;
     private final long lastStep;
-    private final Map<String, Map<Long, ListenerFlow>> rates = new HashMap<>();
-    private final Map<String, ListenerFlow> totals = new HashMap<>();
+    private final Map<ListenerName, Map<Long, ListenerFlow>> rates = new HashMap<>();
+    private final Map<ListenerName, ListenerFlow> totals = new HashMap<>();
 
     /// @param total of the whole span
     /// @param perSecond by the components of a [ListenerFlow]
@@ -37,23 +38,19 @@ final class HistorySum {
         this.endMillis = overview.measuredEpochMillis();
         this.lastStep = (endMillis - 1) / span.stepMillis;
         add(OverviewParts.history(overview, span, false), true);
-        estate.others().forEach(row -> add(new JsonObject(row.content()), estate.isRunning(row.gateway())));
+        estate.others()
+                .forEach(row ->
+                        add(RecordDecoder.decode(row.content(), HistoryPart.class), estate.isRunning(row.gateway())));
     }
 
-    private void add(JsonObject history, boolean running) {
-        long openMillis = running ? history.getLong("end") : 0;
-        for (var listener : history.getJsonObject("listeners")) {
-            for (var step : (JsonObject) listener.getValue()) {
-                add(
-                        listener.getKey(),
-                        Long.parseLong(step.getKey()),
-                        OverviewParts.flow((JsonArray) step.getValue()),
-                        openMillis);
-            }
-        }
+    private void add(HistoryPart history, boolean running) {
+        long openMillis = running ? history.end() : 0;
+        history.listeners()
+                .forEach((listener, steps) ->
+                        steps.forEach((step, numbers) -> add(listener, step, OverviewParts.flow(numbers), openMillis)));
     }
 
-    private void add(String listener, long step, ListenerFlow flow, long openMillis) {
+    private void add(ListenerName listener, long step, ListenerFlow flow, long openMillis) {
         if (step <= lastStep - span.steps || step > lastStep) {
             return;
         }
@@ -66,7 +63,7 @@ final class HistorySum {
         }
     }
 
-    OfListener of(String listener) {
+    OfListener of(ListenerName listener) {
         var steps = rates.getOrDefault(listener, Map.of());
         var amounts = LongStream.rangeClosed(lastStep - span.steps + 1, lastStep)
                 .mapToObj(step ->

@@ -1,0 +1,97 @@
+package dev.usher.gateway.control.report;
+
+import dev.usher.gateway.control.api.json.RecordDecoder;
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.report.OverviewParts.SendersPart;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SilentSender;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The top senders and the silent ones of all gateways, as the API shows them.
+///
+/// @param silent the latest first
+/// @param silentTotal also those that are not listed
+public record SenderSum(
+        List<Item> items,
+        List<Silent> silent,
+        long silentTotal,
+        @Flattened EstateOverviews.Coverage coverage) {
+    /// @param by a [SenderRate.By] in lower case
+    /// @param sort a [SenderRate.Ranking] in lower case
+    /// @param listener null for all
+    public record Query(String by, String sort, @Nullable String listener, int limit) {
+        boolean covers(ListenerName name) {
+            return listener == null || listener.equals(name.value());
+        }
+    }
+
+    record Item(@Flattened StoredRate rate, @Nullable String device) {}
+
+    record Silent(
+            @Flattened SilentSender sender,
+            String gateway,
+            @Nullable String device) {}
+
+    private record Key(String by, String name, ListenerName listener) {}
+
+    /// @param devices the names of the registered Devices, by their addresses
+    public static SenderSum of(EstateOverviews estate, Query query, Map<String, String> devices) {
+        var parts = new LinkedHashMap<>(Map.of(
+                estate.local().instance(), OverviewParts.senders(estate.local().overview())));
+        estate.others().stream()
+                .filter(row -> estate.isRunning(row.gateway()))
+                .forEach(row -> parts.put(row.gateway(), RecordDecoder.decode(row.content(), SendersPart.class)));
+        var rates = parts.values().stream()
+                .flatMap(part -> part.top().stream())
+                .filter(each -> query.covers(each.listener()))
+                .collect(Collectors.toMap(
+                        each -> new Key(each.by(), each.name(), each.listener()), each -> each, StoredRate::plus));
+        var ranking = SenderRate.Ranking.valueOf(query.sort.toUpperCase(Locale.ROOT));
+        var items = rates.values().stream()
+                .filter(each -> each.by().equals(query.by))
+                .sorted(Comparator.<StoredRate>comparingDouble(each -> -each.figure(ranking))
+                        .thenComparingDouble(each -> -each.bytes())
+                        .thenComparing(StoredRate::name))
+                .limit(query.limit)
+                .map(each -> new Item(each, devices.get(each.name())))
+                .toList();
+
+        var listed = silent(parts, query, devices);
+        // A sender may have moved to another gateway, or have stopped at several.
+        var known = new HashSet<>(rates.keySet());
+        var byAddress = RecordEncoder.code(SenderRate.By.ADDRESS);
+        var silent = listed.stream()
+                .filter(each -> known.add(new Key(byAddress, each.sender.address(), each.sender.listener())))
+                .toList();
+        long total = parts.values().stream()
+                .flatMap(part -> part.silentCounts().entrySet().stream())
+                .filter(count -> query.covers(count.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        return new SenderSum(
+                items,
+                silent.stream().limit(query.limit).toList(),
+                total - listed.size() + silent.size(),
+                estate.coverage());
+    }
+
+    private static List<Silent> silent(
+            Map<GatewayInstance, SendersPart> parts, Query query, Map<String, String> devices) {
+        return parts.entrySet().stream()
+                .flatMap(part -> part.getValue().silent().stream()
+                        .map(each -> new Silent(each, part.getKey().name(), devices.get(each.address()))))
+                .filter(each -> query.covers(each.sender.listener()))
+                .sorted(Comparator.comparingLong(each -> -each.sender.lastSeenEpochMillis()))
+                .toList();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.usher.gateway.control.report;
+
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.core.verdict.Finding;
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A [Finding] as it is stored and shown. Its enums are text, since a later release may have more values. *Immutable.*
+record StoredFinding(
+        String state,
+        String severity,
+        String text,
+        @Flattened Finding.Words words,
+        double rate,
+        String unit,
+        @Nullable Long secondsUntilFull,
+        @Flattened Finding.Subject subject) {
+    static final Comparator<StoredFinding> WORST_FIRST = byRank(StoredFinding::severity, Finding.Severity.values())
+            .thenComparing(byRank(StoredFinding::state, Finding.State.values()))
+            .thenComparingDouble(each -> -each.rate);
+
+    static StoredFinding of(Finding finding) {
+        return new StoredFinding(
+                RecordEncoder.code(finding.state()),
+                RecordEncoder.code(finding.severity()),
+                finding.text(),
+                finding.words(),
+                OverviewParts.rounded(finding.rate()),
+                RecordEncoder.code(finding.unit()),
+                finding.secondsUntilFull(),
+                finding.subject());
+    }
+
+    boolean isNote() {
+        return severity.equals(RecordEncoder.code(Finding.Severity.ACTIVE));
+    }
+
+    StoredFinding withoutSender() {
+        var anonymous =
+                new Finding.Subject(subject.listener(), subject.clusters(), subject.code(), null, subject.director());
+        return new StoredFinding(state, severity, text, words, rate, unit, secondsUntilFull, anonymous);
+    }
+
+    /// A value of a later release comes first.
+    private static Comparator<StoredFinding> byRank(Function<StoredFinding, String> code, Enum<?>[] values) {
+        var codes = Stream.of(values).map(RecordEncoder::code).toList();
+        return Comparator.comparingInt(each -> codes.indexOf(code.apply(each)));
+    }
+}
