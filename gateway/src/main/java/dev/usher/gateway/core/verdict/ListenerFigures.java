@@ -40,6 +40,7 @@ public record ListenerFigures(
 
     /// @param held for each cluster for which messages have waited a while, how full their fullest queue is, up to 1
     /// @param waiting how many were in memory and not confirmed at the end of the step
+    /// @param spooled how many were in the spool then
     /// @param slowed some of the senders that their rate has held back
     public record Step(
             double seconds,
@@ -47,6 +48,7 @@ public record ListenerFigures(
             Map<Trouble, Trouble.Occurrences> troubles,
             Map<ClusterName, Double> held,
             long waiting,
+            long spooled,
             long spoolBytes,
             @Nullable Obstacle obstacle,
             @Nullable SuspectMessages suspect,
@@ -60,7 +62,8 @@ public record ListenerFigures(
             var changed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach(
                     (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
-            return new Step(seconds, flow, Map.copyOf(changed), held, waiting, spoolBytes, obstacle, suspect, slowed);
+            return new Step(
+                    seconds, flow, Map.copyOf(changed), held, waiting, spooled, spoolBytes, obstacle, suspect, slowed);
         }
     }
 

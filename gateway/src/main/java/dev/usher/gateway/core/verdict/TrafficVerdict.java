@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.verdict;
 
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import java.util.ArrayList;
@@ -16,12 +17,24 @@ public final class TrafficVerdict {
 
     private TrafficVerdict() {}
 
+    /// The findings of the figures alone.
+    public static List<Finding> of(
+            List<ListenerFigures> listeners, List<ClusterFigures> clusters, List<SpoolBacklog> orphans) {
+        return of(listeners, clusters, orphans, List.of(), List.of());
+    }
+
     /// The findings, worst first. If none needs attention, the first says that all is delivered.
     ///
     /// @param orphans the spools without a listener
+    /// @param settings those in force, which advice must not propose
+    /// @param upkeep the findings of the control plane
     public static List<Finding> of(
-            List<ListenerFigures> listeners, List<ClusterFigures> clusters, List<SpoolBacklog> orphans) {
-        var findings = new ArrayList<Finding>();
+            List<ListenerFigures> listeners,
+            List<ClusterFigures> clusters,
+            List<SpoolBacklog> orphans,
+            List<ListenerSettings> settings,
+            List<Finding> upkeep) {
+        var findings = new ArrayList<>(upkeep);
         var troubled = clusters.stream()
                 .filter(each -> each.fallback() != null
                         || each.hasNoDirector()

@@ -54,6 +54,7 @@ final class ListenerStepReader {
                 Map.copyOf(tally.troubles),
                 Map.copyOf(tally.held),
                 ledger == null ? tally.waitingRequests() : ledger.waiting(),
+                ledger == null ? 0 : ledger.spooled(),
                 spoolBytes,
                 tally.obstacle,
                 suspectOf(tally),

@@ -61,6 +61,7 @@ public final class OverviewRecorder implements GatewayOverview {
             new TreeMap<>(Comparator.comparing(ListenerName::value));
 
     private final List<Runnable> observers = new ArrayList<>();
+    private volatile Supplier<List<Finding>> upkeep = List::of;
     private long measuredNanos;
     private volatile long measuredEpochMillis;
     private volatile List<ListenerFigures> listeners = List.of();
@@ -87,6 +88,11 @@ public final class OverviewRecorder implements GatewayOverview {
             var _ = collectTallies()
                     .thenRun(() -> timers.after(Duration.ZERO, () -> Timers.runAndLogExceptions(this::endStepAndLog)));
         });
+    }
+
+    /// @param notes gives the control plane's findings for each verdict, and must not block
+    public void include(Supplier<List<Finding>> notes) {
+        upkeep = notes;
     }
 
     /// Ends a step ahead of its time, without a line in the log. Blocks.
@@ -132,7 +138,10 @@ public final class OverviewRecorder implements GatewayOverview {
         measuredNanos = nowNanos;
         measuredEpochMillis = epochMillis;
         listeners = List.copyOf(figures);
-        findings = TrafficVerdict.of(figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()));
+        var settings =
+                listening.values().stream().map(ListenerContext::settings).toList();
+        findings = TrafficVerdict.of(
+                figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()), settings, upkeep.get());
         observers.forEach(Timers::runAndLogExceptions);
     }
 

@@ -28,7 +28,7 @@ public final class SampleFigures {
     public SampleFigures delivers(int count, int times) {
         steps.addAll(Collections.nCopies(
                 times,
-                new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, null, null, Set.of())));
+                new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of())));
         return this;
     }
 
@@ -44,6 +44,7 @@ public final class SampleFigures {
                         Map.of(),
                         0,
                         0,
+                        0,
                         null,
                         null,
                         Set.of())));
@@ -52,18 +53,18 @@ public final class SampleFigures {
 
     SampleFigures holds(long messages, double fill) {
         steps.add(new ListenerFigures.Step(
-                2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, null, null, Set.of()));
+                2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, 0, null, null, Set.of()));
         return this;
     }
 
     SampleFigures suspects(SuspectMessages suspect) {
-        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, null, suspect, Set.of()));
+        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, 0, null, suspect, Set.of()));
         return this;
     }
 
     SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
         steps.add(new ListenerFigures.Step(
-                2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes, null, null, Set.of()));
+                2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of()));
         spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);
         return this;
     }
