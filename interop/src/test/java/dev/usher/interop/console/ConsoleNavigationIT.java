@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import java.net.URLEncoder;
@@ -94,6 +95,21 @@ class ConsoleNavigationIT extends BrowserTestCase {
         fleet().managed("first-3");
         assertThat(step).containsText("Create cluster");
         assertUsable(page);
+    }
+
+    @Test
+    void everyEntryOfTheNavigationIsInSightAtEveryWidth() {
+        var page = open("/activity");
+        var entries =
+                page.getByRole(AriaRole.BANNER).getByRole(AriaRole.NAVIGATION).getByRole(AriaRole.LINK);
+        assertThat(entries).hasCount(8);
+
+        for (int width : List.of(390, 320, 641, 901)) {
+            page.setViewportSize(width, 800);
+            for (var entry : entries.all()) {
+                assertThat(entry).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+            }
+        }
     }
 
     @Test
