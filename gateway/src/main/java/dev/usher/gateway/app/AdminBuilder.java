@@ -14,6 +14,7 @@ import dev.usher.gateway.control.api.events.EventStreamDependencies;
 import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.api.server.LocalApiServer;
+import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
@@ -37,11 +38,13 @@ final class AdminBuilder {
     private final StartupContext context;
     private final @Nullable ReloadableCertificates certificates;
     private final Vertx vertx;
+    private final IncidentLog incidents;
 
     record Components(AdminServer server, EventBroadcaster events, LocalSocketLifecycle localSocket) {}
 
     /// Loads the certificate of the management API and creates its event loop; binds nothing yet.
-    AdminBuilder(StartupContext context) throws CertificateLoadException {
+    AdminBuilder(StartupContext context, IncidentLog incidents) throws CertificateLoadException {
+        this.incidents = incidents;
         this.context = context;
         var admin = context.configuration().admin();
         var addresses = Stream.concat(
@@ -65,6 +68,8 @@ final class AdminBuilder {
             ConfigurationReloader reloader,
             Supplier<String> scrape) {
 
+        incidents.observe(data.dataPlane().overview());
+        context.onStop(incidents::stop);
         var events = startEvents(data, control);
         var info = new GatewayInfo(
                 context.configuration().gateway().name(),
@@ -84,6 +89,7 @@ final class AdminBuilder {
                 control.controlChannel()::channel,
                 data.dataPlane().rebalancer()::request,
                 startReports(info, data, control.heartbeat()),
+                incidents,
                 data.deviceAccounts()::read,
                 data.dataPlane().explainer(),
                 scrape,

@@ -11,19 +11,23 @@ import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.channel.ControlChannelServer;
+import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.reconcile.StoreComponents;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,7 @@ final class Gateway {
     private final AdminBuilder.Components admin;
     private final AdminApiAuthenticationSetup operatorAccess;
     private final ConfigurationReloader reloader;
+    private final IncidentLog incidents;
 
     /// What stops each component that was started, the last one first.
     private final Deque<Runnable> stops = new ArrayDeque<>();
@@ -57,12 +62,14 @@ final class Gateway {
     /// @param fileWatcher watches the file that the configuration was read from
     /// @param onFirstUserCreated gets the first user's e-mail address and password when it is created
     /// @param beforeServing runs at least once before the first connection or datagram is taken
+    /// @param temporaryDataDir whether `data_dir` ends with the process
     record StartOptions(
             ConfigurationFileWatcher fileWatcher,
             GatewayConfiguration configuration,
             StartupSockets startupSockets,
             BiConsumer<String, String> onFirstUserCreated,
-            Runnable beforeServing) {}
+            Runnable beforeServing,
+            boolean temporaryDataDir) {}
 
     /// Returns once the gateway listens; inherited sockets are read when it is ready, too.
     ///
@@ -91,7 +98,8 @@ final class Gateway {
         }
         var vertx = EventLoopFactory.forDataPlane(configuration.gateway().eventLoops());
         stops.push(() -> vertx.close().await());
-        var adminBuilder = new AdminBuilder(context);
+        this.incidents = newIncidentLog(options, storeComponents, ticker);
+        var adminBuilder = new AdminBuilder(context, incidents);
         var dataBuilder = new DataPlaneBuilder(context);
         var controlBuilder = new ControlPlaneBuilder(context, storeComponents);
         stops.push(scheduler::shutdownNow);
@@ -109,6 +117,17 @@ final class Gateway {
                 options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
         this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);
         listen(context, options.beforeServing());
+    }
+
+    private static IncidentLog newIncidentLog(StartOptions options, @Nullable StoreComponents stored, Ticker ticker) {
+        var settings = options.configuration().gateway();
+        return new IncidentLog(
+                GatewayInstance.of(settings.name(), new SecureRandom()),
+                stored == null ? null : stored.store(),
+                options.temporaryDataDir() ? null : settings.dataDir().resolve(settings.name() + ".incidents"),
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().daemon().name("incidents").factory()),
+                ticker);
     }
 
     private void listen(StartupContext context, Runnable beforeServing) {
@@ -223,6 +242,10 @@ final class Gateway {
 
     Optional<String> takeoverProblem() {
         return control.discovery().takeoverProblem();
+    }
+
+    IncidentLog incidents() {
+        return incidents;
     }
 
     GatewayMeters meters() {

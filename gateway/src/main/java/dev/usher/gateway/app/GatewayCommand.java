@@ -162,7 +162,12 @@ final class GatewayCommand extends BaseCommand {
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         try (var stop = new StopAtExit()) {
             var options = new Gateway.StartOptions(
-                    watcher, configuration, startupSockets, this::printFirstUser, stop::register);
+                    watcher,
+                    configuration,
+                    startupSockets,
+                    this::printFirstUser,
+                    stop::register,
+                    givenFile == null && flags.spool.folder == null);
             var gateway = new Gateway(options, context().ticker());
             // Before a predecessor lets go of its sockets.
             FatalErrors.started();

@@ -56,6 +56,8 @@ final class GatewayProcessLifecycle {
     ///
     /// @throws IOException when the process that this one was to replace goes on
     void run(StopAtExit stop, Runnable afterStop) throws IOException {
+        // Not earlier, as a start that fails is no unclean end.
+        gateway.incidents().start();
         stop.onStarted(() -> shutDown(afterStop));
         var predecessor = startupSockets.predecessor();
         if (predecessor != null) {

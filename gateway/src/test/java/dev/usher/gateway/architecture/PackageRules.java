@@ -176,6 +176,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.control.monitoring",
                     List.of(
+                            "gateway.control.incident",
                             "gateway.core",
                             "gateway.control.api",
                             "gateway.control.token",
@@ -235,6 +236,14 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.control.report",
                     List.of("gateway.core", "gateway.control.api.json", "gateway.control.store", "foundation.time")),
+            Map.entry(
+                    "gateway.control.incident",
+                    List.of(
+                            "foundation.files",
+                            "gateway.core",
+                            "gateway.control.api.json",
+                            "gateway.control.store",
+                            "foundation.time")),
             Map.entry("gateway.control.console", List.of("membership.protocol")),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry(

@@ -1,6 +1,7 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.gateway.control.report.GatewayReport;
+import dev.usher.gateway.core.verdict.ClusterFigures;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
 import dev.usher.gateway.core.verdict.HistorySpan;
@@ -15,6 +16,8 @@ import java.util.Map;
 public final class FixedOverview implements GatewayOverview {
     public List<ListenerFigures> listeners = List.of();
     public History history = new History(1, Map.of());
+    public List<ClusterFigures> clusters = List.of();
+    public Runnable observer = () -> {};
     public List<SenderRate> top = List.of();
     public List<SilentSender> silent = List.of();
 
@@ -30,11 +33,13 @@ public final class FixedOverview implements GatewayOverview {
     }
 
     @Override
-    public void afterEachStep(Runnable observer) {}
+    public void afterEachStep(Runnable next) {
+        observer = next;
+    }
 
     @Override
     public List<Finding> findings() {
-        return TrafficVerdict.of(listeners, List.of(), List.of());
+        return TrafficVerdict.of(listeners, clusters, List.of());
     }
 
     @Override

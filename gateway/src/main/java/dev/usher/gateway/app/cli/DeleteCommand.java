@@ -59,7 +59,7 @@ final class DeleteCommand extends NamedObjectsCommand {
                 "Its traffic and its tokens end; "
                         + ClusterFormat.ofAll(objects).afterDeletion() + ". ";
             case TOKEN -> "Agents that use it are disconnected. ";
-            case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER -> "";
+            case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
                 + apiClient().url() + "? " + consequence + "[y/N] ";

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /// `usher get KIND [NAME...]`: prints what the management API returns, once or whenever it changes.
 @Command(
         name = "get",
-        description = "Shows Directors, clusters, Devices, tokens, the activity log, gateways or listeners.")
+        description = "Shows Directors, clusters, Devices, tokens, the activity log, incidents, gateways or listeners.")
 final class GetCommand extends ApiCommand {
 
     private static final int ACTIVITY_DEFAULT = 100;
@@ -34,9 +34,8 @@ final class GetCommand extends ApiCommand {
             index = "0",
             paramLabel = "KIND",
             converter = ResourceKind.Converter.class,
-            description =
-                    "directors, clusters, pools, devices, tokens, activity, listeners or gateways; singular or plural."
-                            + " gateway alone (also: status) is the status of the gateway that answers.")
+            description = "directors, clusters, pools, devices, tokens, activity, incidents, listeners or gateways;"
+                    + " singular or plural. gateway alone (also: status) is the status of the gateway that answers.")
     private ResourceKind kind = ResourceKind.STATUS;
 
     @Parameters(
@@ -148,6 +147,9 @@ final class GetCommand extends ApiCommand {
         if (kind.isReported()) {
             return GatewayPrinter.read(reader.client(), kind, names, count);
         }
+        if (kind == ResourceKind.INCIDENT) {
+            return IncidentPrinter.read(reader.client(), query, count);
+        }
         if (kind == ResourceKind.DEVICE && names.isEmpty()) {
             return reader.client().getList(DeviceAccountPrinter.PATH + query, count);
         }
@@ -165,7 +167,8 @@ final class GetCommand extends ApiCommand {
         }
         if (format == Format.TABLE) {
             reader.addTraffic(kind, items);
-            DeviceAccountPrinter.notes(page).forEach(this::note);
+            (kind == ResourceKind.INCIDENT ? IncidentPrinter.notes(page) : DeviceAccountPrinter.notes(page))
+                    .forEach(this::note);
             if (items.isEmpty()) {
                 note("No " + (reader.onlyPools() ? "pools" : kind.plural())
                         + (filtered ? " match the filters." : " found."));

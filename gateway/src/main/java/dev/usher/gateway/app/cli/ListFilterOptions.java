@@ -47,7 +47,7 @@ final class ListFilterOptions {
     @Option(names = "--director", paramLabel = "DIRECTOR", description = "Only Devices of this Director.")
     private String director = "";
 
-    @Option(names = "--listener", paramLabel = "LISTENER", description = "Only Devices that send to this listener.")
+    @Option(names = "--listener", paramLabel = "LISTENER", description = "Only Devices or incidents of this listener.")
     private String listener = "";
 
     @Option(
@@ -65,7 +65,10 @@ final class ListFilterOptions {
     @Option(names = "--action", paramLabel = "ACTION", description = "Only activity such as UpdatedCluster.")
     private String action = "";
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Only activity of the last 30m, 2h or 7d.")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Only activity or incidents of the last 30m, 2h or 7d.")
     private @Nullable Duration since;
 
     String cluster() {
@@ -138,6 +141,7 @@ final class ListFilterOptions {
             case DEVICE -> List.of("--search", "--state", "--listener", "--cluster", "--director", "--sort");
             case TOKEN -> List.of("--search", "--cluster");
             case ACTIVITY -> List.of("--search", "--user", "--object", "--action", "--since");
+            case INCIDENT -> List.of("--since", "--listener", "--cluster");
             case STATUS, GATEWAY, LISTENER -> List.of();
         };
     }

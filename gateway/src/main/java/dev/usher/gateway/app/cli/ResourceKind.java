@@ -20,7 +20,8 @@ enum ResourceKind {
     ACTIVITY,
     STATUS,
     GATEWAY,
-    LISTENER;
+    LISTENER,
+    INCIDENT;
 
     static final List<ResourceKind> OBJECTS = List.of(DIRECTOR, CLUSTER, DEVICE, TOKEN);
 
@@ -29,8 +30,10 @@ enum ResourceKind {
         @Override
         public ResourceKind convert(String value) {
             return parse(value.equalsIgnoreCase("gateway") ? "status" : value)
-                    .orElseThrow(() -> new TypeConversionException(
-                            value + " (expected: director, cluster, device, token, activity, gateway or listener)"));
+                    .orElseThrow(
+                            () -> new TypeConversionException(
+                                    value
+                                            + " (expected: director, cluster, device, token, activity, incident, gateway or listener)"));
         }
     }
 
@@ -65,7 +68,7 @@ enum ResourceKind {
     }
 
     String plural() {
-        return this + (hasNames() ? "s" : "");
+        return this + (hasNames() || this == INCIDENT ? "s" : "");
     }
 
     boolean hasNames() {

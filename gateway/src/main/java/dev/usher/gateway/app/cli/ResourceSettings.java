@@ -46,7 +46,7 @@ final class ResourceSettings {
                 pick(object, "name", "cluster")
                         .mergeIn(pick(object, AccessTokenRequestBody.KEYS))
                         .put("expires", validity(object));
-            case ACTIVITY, STATUS, GATEWAY, LISTENER ->
+            case ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT ->
                 throw new IllegalArgumentException("kind: " + kind + " (expected: an object)");
         };
     }

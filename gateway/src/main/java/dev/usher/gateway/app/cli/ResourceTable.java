@@ -54,6 +54,7 @@ final class ResourceTable {
                         .put("FROM", object.getValue("user_ip"))
                         .put("WHAT", object.getValue("action"))
                         .mergeIn(cells(object, "object", "description"));
+            case INCIDENT -> IncidentPrinter.row(object);
             case STATUS -> object;
             case GATEWAY -> GatewayPrinter.gatewayRow(object);
             case LISTENER -> GatewayPrinter.listenerRow(object);

@@ -23,7 +23,8 @@ final class StatusCommand extends WatchableCommand {
 
     @Override
     JsonObject read() throws IOException {
-        var overview = get("/overview");
+        var overview = IncidentPrinter.withEarlier(
+                get("/overview"), apiClient(), context().ticker().epochMillis());
         try {
             return overview.put("senders", get("/senders?limit=3"));
         } catch (AdminApiException refusal) {

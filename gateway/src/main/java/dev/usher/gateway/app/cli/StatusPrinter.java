@@ -33,6 +33,9 @@ final class StatusPrinter {
         if (findings.size() > FINDINGS_MAX) {
             lines.add(more(findings.size() - FINDINGS_MAX));
         }
+        if (overview.getValue("earlier") instanceof JsonObject earlier) {
+            lines.add(IncidentPrinter.earlierLine(earlier, nowMillis));
+        }
         lines.add("");
         var footer = new ArrayList<>(List.of(""));
         if (overview.getValue("senders") instanceof JsonObject senders) {

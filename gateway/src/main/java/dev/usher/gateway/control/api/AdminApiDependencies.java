@@ -7,6 +7,7 @@ import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
@@ -41,6 +42,7 @@ public record AdminApiDependencies(
         Supplier<@Nullable ControlChannelServer> controlChannel,
         Consumer<ClusterName> rebalance,
         LocalGateway localGateway,
+        IncidentLog incidents,
         Supplier<List<ListenerDevices>> devices,
         ExchangeExplainer explainer,
         Supplier<String> metrics,

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.monitoring;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.condition.InventoryConditions;
+import dev.usher.gateway.control.incident.Incident;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
@@ -29,6 +30,7 @@ public final class ControlPlaneMetrics {
 
     public void write(GaugeWriter out) {
         writeGateway(out);
+        writeUncleanEnd(out);
         writeTokens(out);
         for (var sidecars : api.clusterStates().clusterSidecars()) {
             ClusterStateGauges.write(api.clusterStates().view(sidecars), out);
@@ -53,6 +55,18 @@ public final class ControlPlaneMetrics {
                         "usher_config_last_reload_successful",
                         "0 while the gateway runs without its file's last change, else 1.")
                 .add(api.gatewayInfo().configuration().get().reloadProblem() == null ? 1 : 0);
+    }
+
+    private void writeUncleanEnd(GaugeWriter out) {
+        var end = api.incidents().uncleanEnd();
+        out.gauge(
+                        "usher_unclean_end_timestamp_seconds",
+                        "When the process before this one was last alive, if it ended uncleanly, else 0.")
+                .add(end.map(Incident::endedEpochMillis).orElse(0L) / 1000);
+        out.gauge(
+                        "usher_unclean_end_messages",
+                        "About how many messages a process that ended uncleanly had only in memory, else 0.")
+                .add(end.map(Incident::amount).orElse(0L));
     }
 
     private void writeDiscovery(ClusterSettings cluster, GaugeWriter out) {

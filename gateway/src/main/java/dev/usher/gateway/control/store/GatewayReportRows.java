@@ -26,6 +26,9 @@ public interface GatewayReportRows {
     /// One part of the overview of each process that wrote it in this time; of very many, the newest.
     List<OverviewRow> overviews(String part, Duration within);
 
+    /// The content of the incidents of all gateways; of too many, the latest.
+    List<String> incidents(int countMax);
+
     /// Also writes these rows.
     interface Writer extends GatewayReportRows {
         void putReport(GatewayInstance gateway, String report);
@@ -35,6 +38,13 @@ public interface GatewayReportRows {
 
         /// Also removes that part of all processes that have not written it for `kept`.
         void putOverview(GatewayInstance gateway, String part, String content, Duration kept);
+
+        /// Keeps a row that has a later end or a higher amount.
+        void putIncident(String id, long endedEpochMillis, long amount, String content);
+
+        void removeIncident(String id);
+
+        void removeIncidentsOlderThan(Duration age);
 
         void removeBefore(long reportEpochMillis, long trafficStep);
     }

@@ -32,6 +32,15 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                 .map(this::finding);
     }
 
+    List<SenderTrouble> ofSenders() {
+        return listener.steps().stream()
+                .flatMap(step -> step.troubles().keySet().stream())
+                .distinct()
+                .filter(each -> matters(each) && concernsSenders(each))
+                .map(each -> new SenderTrouble(each, finding(each), verbs(each).getLast()))
+                .toList();
+    }
+
     private boolean matters(Trouble trouble) {
         var minute = ListenerFigures.flowOf(listener.steps());
 

@@ -86,6 +86,29 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
+  /incidents:
+    get:
+      operationId: listIncidents
+      summary: Episodes of loss, refusal, spooling or fallback, and unclean ends
+      description: Lists those of all gateways on the store that overlap the given time. Senders need DEVICE_READ too.
+      tags: [Gateway]
+      x-permissions: [CLUSTER_READ]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/Until"}
+        - {$ref: "#/components/parameters/AccountListener"}
+        - {$ref: "#/components/parameters/IncidentCluster"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: One page, the latest start first
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Incidents"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
   /gateways:
     get:
       operationId: listGateways
@@ -1830,6 +1853,7 @@ components:
     AccountListener: {name: listener, in: query, schema: {type: string}, description: Those at this listener}
     AccountCluster: {name: cluster, in: query, schema: {type: string}, description: Those that send to this cluster or are assigned to it}
     AccountDirector: {name: director, in: query, schema: {type: string}, description: Those that send to this Director or are assigned to it}
+    IncidentCluster: {name: cluster, in: query, schema: {type: string}, description: Those that concern this cluster}
     DeviceCluster: {name: cluster, in: query, schema: {type: string}, description: "Those assigned to this cluster or its Directors, which block its deletion"}
     DeviceDirector: {name: director, in: query, schema: {type: string}, description: "Those assigned to this Director"}
     ListType: {name: type, in: query, schema: {$ref: "#/components/schemas/Type"}}
@@ -2599,6 +2623,44 @@ components:
         usual_gap_ms: {type: integer}
         gateway: {type: string}
         device: {type: [string, "null"]}
+    Incidents:
+      type: object
+      required: [items, next_cursor, total, summary, kept_in, since, limit_reached, store_unavailable]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Incident"}}
+        next_cursor: {type: [string, "null"]}
+        total: {type: integer}
+        summary: {type: string, description: "The worst incidents of all pages in one line; empty if there are none"}
+        kept_in: {enum: [store, folder, memory]}
+        since: {type: string, format: date-time, description: Nothing is known of the time before}
+        limit_reached: {type: boolean, description: Then only the largest of the older incidents are kept}
+        store_unavailable: {type: boolean, description: Then incidents of other gateways and of earlier processes may be missing}
+    Incident:
+      type: object
+      required: [id, gateway, kind, started_at, ended_at, ongoing, listener, clusters, director, code, cause, effect, amount, unit, senders]
+      properties:
+        id: {type: string}
+        gateway: {type: string}
+        kind: {enum: [loss, unclean_end, refusal, spooling, fallback]}
+        started_at: {$ref: "#/components/schemas/Time"}
+        ended_at: {type: string, format: date-time, description: "When it last occurred, or when the process of an unclean end was last alive"}
+        ongoing: {type: boolean, description: Whether it occurred in the last 10 s}
+        listener: {type: [string, "null"], description: Null for an unclean end unless exactly one listener had messages in memory}
+        clusters: {type: array, items: {type: string}}
+        director: {type: [string, "null"], description: One that was at fault}
+        code: {type: [string, "null"], description: "As the code of a finding, for a loss or refusal"}
+        cause: {type: string}
+        effect: {type: string, description: The amount in words}
+        amount: {type: integer, description: "What was lost, refused, spooled or only in memory. For a fallback, all that the listener delivered meanwhile"}
+        unit: {$ref: "#/components/schemas/TrafficUnit"}
+        senders: {type: array, items: {$ref: "#/components/schemas/IncidentSender"}, description: The ten most affected}
+    IncidentSender:
+      type: object
+      required: [address, amount, device]
+      properties:
+        address: {type: string}
+        amount: {type: integer, description: "For a loss or refusal a lower bound, and otherwise an estimate from the sender's rate"}
+        device: {type: [string, "null"], description: The registered Device with this address}
     GatewaySpool:
       type: object
       required: [listener, protocol, folder, state, messages, bytes, size_bytes, oldest_arrival, seconds_to_empty, fault]

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.authentication.AuthenticationDependencies;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
+import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
@@ -42,6 +43,7 @@ public final class TestApiDependencies {
                 () -> null,
                 base.rebalance(),
                 base.localGateway(),
+                base.incidents(),
                 devices,
                 base.explainer(),
                 base.metrics(),
@@ -88,6 +90,7 @@ public final class TestApiDependencies {
                         () -> TrafficHistory.empty(ticker.epochMillis()),
                         new FixedOverview(),
                         ticker),
+                new IncidentLog(new GatewayInstance(gatewayInfo.name(), "p"), null, null, Runnable::run, ticker),
                 List::of,
                 new WithoutListeners(),
                 metrics,

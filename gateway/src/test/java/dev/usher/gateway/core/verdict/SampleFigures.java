@@ -51,7 +51,7 @@ public final class SampleFigures {
         return this;
     }
 
-    SampleFigures holds(long messages, double fill) {
+    public SampleFigures holds(long messages, double fill) {
         steps.add(new ListenerFigures.Step(
                 2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, 0, null, null, Set.of()));
         return this;
@@ -62,7 +62,7 @@ public final class SampleFigures {
         return this;
     }
 
-    SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
+    public SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
         steps.add(new ListenerFigures.Step(
                 2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of()));
         spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);

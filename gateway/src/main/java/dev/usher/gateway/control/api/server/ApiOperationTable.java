@@ -17,6 +17,7 @@ import dev.usher.gateway.control.api.resource.device.DeviceApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.ActivityLogApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.ExplainApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.GatewayApiHandler;
+import dev.usher.gateway.control.api.resource.diagnostics.IncidentApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.OverviewApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
@@ -61,6 +62,7 @@ final class ApiOperationTable {
         operations.addAll(new TokenApiHandlers(reader, store, dependencies.storeDependencies()).operations());
         var local = dependencies.localGateway();
         operations.addAll(new OverviewApiHandlers(vertx, dependencies.storeDependencies(), local).operations());
+        operations.add(new IncidentApiHandler(vertx, dependencies).operation());
         operations.add(new GatewayApiHandler(vertx, new GatewayDirectory(local)).operation());
         operations.addAll(new TrafficApiHandlers(reader, local, new TrafficSumReader(local)).operations());
         operations.addAll(new RolloutApiHandlers(store).operations());

@@ -92,6 +92,34 @@ record SqlGatewayReportRows(SqlStatementRunner sql) implements GatewayReportRows
                 "delete from gateway_overview where part = ? and written < " + now() + " - ?", part, kept.toMillis());
     }
 
+    @Override
+    public List<String> incidents(int countMax) {
+        return sql.list(
+                "select content from incident order by ended desc limit ?", row -> row.text("content"), countMax);
+    }
+
+    @Override
+    public void putIncident(String id, long endedEpochMillis, long amount, String content) {
+        sql.update(
+                "insert into incident (id, ended, amount, content) values (?, ?, ?, ?) on conflict (id) do update"
+                        + " set ended = excluded.ended, amount = excluded.amount, content = excluded.content"
+                        + " where excluded.ended > incident.ended or excluded.amount > incident.amount",
+                id,
+                endedEpochMillis,
+                amount,
+                content);
+    }
+
+    @Override
+    public void removeIncident(String id) {
+        sql.update("delete from incident where id = ?", id);
+    }
+
+    @Override
+    public void removeIncidentsOlderThan(Duration age) {
+        sql.update("delete from incident where ended < " + now() + " - ?", age.toMillis());
+    }
+
     private String now() {
         return sql.database().currentMillisSql();
     }

@@ -4,6 +4,7 @@ import { number, size, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page, query } from '../page.js';
 import { findingList } from '../parts/findings.js';
+import { earlierNotice, incidentLoader, incidentSection } from '../parts/incidents.js';
 import { badRate, coverageText, silentSection, topTable } from '../parts/senders.js';
 import { muted, notice, table } from '../ui/elements.js';
 import { filterSelect } from '../ui/list.js';
@@ -16,6 +17,7 @@ import { chart } from '../ui/traffic-chart.js';
  *   per_second: Record<string, Record<Measure, number[]>>}} History
  * @typedef {{name: string, unit: string, per_second: Flow, waiting: number, spooled: number, history: History}} Listener
  * @typedef {import('../parts/senders.js').Senders} Senders
+ * @typedef {import('../parts/incidents.js').Incidents} Incidents
  * @typedef {import('../parts/senders.js').Coverage &
  *   {findings: import('../parts/findings.js').Finding[], listeners: Listener[]}} Overview
  */
@@ -45,6 +47,8 @@ const COLUMNS = [
   ['In the spool', ({ spooled }) => number(spooled), 'number labelled'],
 ];
 
+const loadIncidents = incidentLoader();
+
 export const overview = () => ({
   title: 'Overview',
   pollMs: 900,
@@ -52,15 +56,17 @@ export const overview = () => ({
     Promise.all([
       get('/overview', { history: query().history || '15m' }),
       can('DEVICE_READ') ? get('/senders', { limit: 5 }) : null,
+      loadIncidents(),
     ]),
-  render: (/** @type {[Overview, ?Senders]} */ [result, senders]) => html`
+  render: (/** @type {[Overview, ?Senders, ?Incidents]} */ [result, senders, incidents]) => html`
     <div class="head">
       <h1>Overview</h1>
       ${muted(coverageText(result))}
     </div>
     ${missingClusters(page.status)} ${findingList(result.findings, result.gateways.length > 1)}
+    ${earlierNotice(incidents)}
     <section>${result.listeners.length ? table('Listeners', result.listeners, COLUMNS) : nothing}</section>
-    ${senders ? senderSections(senders) : nothing}
+    ${senders ? senderSections(senders) : nothing} ${incidentSection(incidents)}
     <section>
       <div class="head">
         <h2>Where it went</h2>

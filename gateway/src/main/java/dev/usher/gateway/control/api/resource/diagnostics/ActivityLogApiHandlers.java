@@ -123,7 +123,7 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static long epochMillis(ApiRequest request, String parameter, long defaultValue) {
+    static long epochMillis(ApiRequest request, String parameter, long defaultValue) {
         var text = request.query(parameter);
         if (text == null) {
             return defaultValue;

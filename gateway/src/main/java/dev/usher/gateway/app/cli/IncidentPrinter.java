@@ -1,0 +1,110 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.verdict.FigureFormat;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Reads incidents, and formats them for `usher get incidents` and `usher status`.
+final class IncidentPrinter {
+    private static final String PATH = "/incidents";
+    private static final Duration EARLIER = Duration.ofDays(1);
+    private static final int NAMED_MAX = 3;
+
+    private IncidentPrinter() {}
+
+    static JsonObject read(AdminApiClient client, String query, int limit) throws IOException {
+        try {
+            return client.getList(PATH + query, limit);
+        } catch (AdminApiException refusal) {
+            throw refusal.status() == 404
+                    ? new IOException(
+                            "the gateway is too old to keep incidents (expected: version 0.4.0 or later)", refusal)
+                    : refusal;
+        }
+    }
+
+    /// Adds the last day to `overview`, unless the gateway is too old to know it.
+    static JsonObject withEarlier(JsonObject overview, AdminApiClient client, long nowMillis) throws IOException {
+        var page = client.find(PATH + "?limit=" + NAMED_MAX + "&from="
+                + Instant.ofEpochMilli(nowMillis).minus(EARLIER));
+        return page == null ? overview : overview.put("earlier", page);
+    }
+
+    static String earlierLine(JsonObject page, long nowMillis) {
+        long knownMillis = Math.max(0, nowMillis - page.getInstant("since").toEpochMilli());
+        boolean wholeDay = knownMillis >= EARLIER.toMillis();
+        var summary = page.getString("summary");
+        var line = "Earlier: "
+                + (summary.isEmpty()
+                        ? "no incidents "
+                                + (wholeDay
+                                        ? "in the last day"
+                                        : "since " + time(page, "since") + ", when the record begins")
+                        : summary + "; see usher get incidents");
+        if (page.getBoolean("store_unavailable")) {
+            return line + " (incomplete, as the store is unavailable)";
+        }
+        if (isInMemory(page)) {
+            return line + " (kept in memory only" + (summary.isEmpty() ? "" : ", since " + time(page, "since")) + ")";
+        }
+        return line;
+    }
+
+    /// What the list may lack.
+    static List<String> notes(JsonObject page) {
+        var notes = new ArrayList<String>();
+        if (isInMemory(page)) {
+            notes.add("This gateway keeps incidents in memory only, and knows of them since " + time(page, "since")
+                    + ".");
+        } else if (AdminApiClient.items(page).isEmpty()) {
+            notes.add("Incidents are known since " + time(page, "since") + ".");
+        }
+        if (page.getBoolean("store_unavailable")) {
+            notes.add("The store is unavailable: incidents of other gateways and of earlier processes may be missing.");
+        }
+        if (page.getBoolean("limit_reached")) {
+            notes.add("The number of incidents is at its limit: of the older ones, only the largest are kept.");
+        }
+        return notes;
+    }
+
+    static JsonObject row(JsonObject incident) {
+        return new JsonObject()
+                .put("STARTED", time(incident, "started_at"))
+                .put("ENDED", incident.getBoolean("ongoing") ? "ongoing" : time(incident, "ended_at"))
+                .put("GATEWAY", incident.getValue("gateway"))
+                .put("LISTENER", incident.getValue("listener"))
+                .put("KIND", incident.getValue("kind"))
+                .put("EFFECT", incident.getValue("effect"))
+                .put("CAUSE", incident.getValue("cause"))
+                .put("SENDERS", senders(incident));
+    }
+
+    private static @Nullable String senders(JsonObject incident) {
+        var senders = AdminApiClient.objects(incident, "senders");
+        return senders.isEmpty()
+                ? null
+                : senders.stream()
+                        .limit(NAMED_MAX)
+                        .map(each -> TopCommand.sender(each, "address") + " ("
+                                + FigureFormat.number(each.getDouble("amount")) + ")")
+                        .collect(Collectors.joining(", ", "", senders.size() > NAMED_MAX ? " and more" : ""));
+    }
+
+    private static boolean isInMemory(JsonObject page) {
+        return page.getString("kept_in").equals("memory");
+    }
+
+    private static String time(JsonObject object, String key) {
+        return object.getInstant(key).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.usher.gateway.control.api.resource.diagnostics;
+
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.api.operation.ApiOperation;
+import dev.usher.gateway.control.api.operation.ApiRequest;
+import dev.usher.gateway.control.api.operation.ApiResponse;
+import dev.usher.gateway.control.api.operation.CursorPagination;
+import dev.usher.gateway.control.api.operation.OperationAccessRule;
+import dev.usher.gateway.control.incident.Incident;
+import dev.usher.gateway.control.incident.IncidentLog;
+import dev.usher.gateway.control.incident.IncidentSummary;
+import dev.usher.gateway.core.model.Permission;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Lists the incidents of all gateways on the store. *Thread-safe.*
+public record IncidentApiHandler(Vertx vertx, AdminApiDependencies dependencies) {
+    private static final String FROM = "from";
+    private static final String UNTIL = "until";
+    private static final String LISTENER = "listener";
+    private static final String CLUSTER = "cluster";
+
+    /// @param senders replaces the field of `incident`
+    private record Item(@RecordEncoder.Flattened Incident incident, boolean ongoing, List<NamedSender> senders) {}
+
+    private record NamedSender(
+            String address, long amount, @Nullable String device) {}
+
+    private record Totals(
+            String summary, @RecordEncoder.Flattened IncidentLog.Coverage coverage) {}
+
+    public ApiOperation operation() {
+        return ApiOperation.get(
+                        "/incidents",
+                        OperationAccessRule.of(Permission.CLUSTER_READ),
+                        request -> ApiOperation.onWorker(vertx, () -> list(request)))
+                .withPages(FROM, UNTIL, LISTENER, CLUSTER);
+    }
+
+    private ApiResponse list(ApiRequest request) {
+        var pages = CursorPagination.of(request);
+        long from = ActivityLogApiHandlers.epochMillis(request, FROM, 0);
+        long until = ActivityLogApiHandlers.epochMillis(request, UNTIL, Long.MAX_VALUE);
+        var listener = request.query(LISTENER);
+        var cluster = request.query(CLUSTER);
+        var listing = dependencies.incidents().read();
+        var matching = listing.incidents().stream()
+                .filter(each -> each.endedEpochMillis() >= from && each.startedEpochMillis() < until)
+                .filter(each -> listener == null || each.listener() == null || listener.equals(each.listener()))
+                .filter(each -> cluster == null || each.clusters().contains(cluster))
+                .toList();
+        long now = dependencies.ticker().epochMillis();
+        boolean withSenders = request.user().hasPermission(Permission.DEVICE_READ);
+        var devices = withSenders && !matching.isEmpty() ? devicesByAddress() : Map.<String, String>of();
+        return pages.sortedPage(
+                        matching,
+                        IncidentApiHandler::sortKey,
+                        each -> new Item(each, each.isOngoing(now), withSenders ? named(each, devices) : List.of()))
+                .with(new Totals(new IncidentSummary(now, withSenders).of(matching), listing.coverage()));
+    }
+
+    /// By the start, which does not change between two pages.
+    private static String sortKey(Incident incident) {
+        return (Long.MAX_VALUE - incident.startedEpochMillis()) + " " + incident.id();
+    }
+
+    private static List<NamedSender> named(Incident incident, Map<String, String> devices) {
+        return incident.senders().stream()
+                .map(each -> new NamedSender(each.address(), each.amount(), devices.get(each.address())))
+                .toList();
+    }
+
+    private Map<String, String> devicesByAddress() {
+        var stored = dependencies.storeDependencies();
+        var cached = stored == null ? null : stored.copyCache().current();
+        var devices = new HashMap<String, String>();
+        if (cached != null) {
+            cached.copy().devices().stream()
+                    .filter(row -> row.address() != null)
+                    .forEach(row -> devices.put(row.address(), row.name()));
+        }
+        return devices;
+    }
+}

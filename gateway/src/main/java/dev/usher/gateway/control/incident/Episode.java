@@ -1,0 +1,72 @@
+package dev.usher.gateway.control.incident;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+
+/// The sums of an incident that can still grow. *Not thread-safe.*
+final class Episode {
+    final SenderAmounts senders = new SenderAmounts();
+
+    private final String id;
+    private final String gateway;
+    private final Incident.Kind kind;
+    private long startedEpochMillis = Long.MAX_VALUE;
+    private long endedEpochMillis;
+    private long amount;
+    private long lastStep = Long.MIN_VALUE;
+    private String cause = "";
+    private Finding.Subject subject = Finding.Subject.GATEWAY;
+
+    /// One step of the sampler, whose number is higher than that of the step before it.
+    record Period(long step, long startEpochMillis, long endEpochMillis) {}
+
+    Episode(String id, String gateway, Incident.Kind kind) {
+        this.id = id;
+        this.gateway = gateway;
+        this.kind = kind;
+    }
+
+    void add(Period period, long more) {
+        startedEpochMillis = Math.min(startedEpochMillis, period.startEpochMillis);
+        endedEpochMillis = Math.max(endedEpochMillis, period.endEpochMillis);
+        lastStep = period.step;
+        amount += more;
+    }
+
+    long lastStep() {
+        return lastStep;
+    }
+
+    boolean hasCause() {
+        return !cause.isEmpty();
+    }
+
+    void explain(Finding finding) {
+        cause = finding.words().cause();
+        subject = finding.subject();
+    }
+
+    /// @param effect with `%s` for the amount and its unit
+    Incident toIncident(ListenerFigures listener, TrafficUnit unit, String effect) {
+        var director = subject.director();
+        boolean hasCode = kind == Incident.Kind.LOSS || kind == Incident.Kind.REFUSAL;
+        return new Incident(
+                id,
+                gateway,
+                kind,
+                startedEpochMillis,
+                endedEpochMillis,
+                listener.name().value(),
+                (hasCause() ? subject.clusters() : listener.clusters())
+                        .stream().map(ClusterName::value).toList(),
+                director == null ? null : director.value(),
+                hasCode ? subject.code() : null,
+                hasCause() ? cause : "Directors of " + listener.name() + " did not take them at once",
+                effect.replace("%s", unit.of(amount)),
+                amount,
+                unit,
+                senders.largest());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.usher.gateway.control.incident;
+
+import dev.usher.foundation.time.Ticker;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The latest state of each incident that was added, within the limits of [IncidentRetention]. *Thread-safe:*
+/// synchronized.
+final class IncidentSet {
+    private final Ticker ticker;
+    private final Map<String, Incident> byId = new HashMap<>();
+
+    IncidentSet(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /// Returns the ids of those that it has forgotten.
+    synchronized List<String> addAll(Collection<Incident> incidents) {
+        int before = byId.size();
+        incidents.forEach(each -> byId.merge(each.id(), each, Incident::orLater));
+        return byId.size() > before ? trim() : List.of();
+    }
+
+    /// Returns the ids of those that it has forgotten.
+    synchronized List<String> trim() {
+        var surplus = IncidentRetention.surplus(byId.values(), ticker.epochMillis());
+        surplus.forEach(byId::remove);
+        return surplus;
+    }
+
+    /// A later state of the incident stays.
+    synchronized void remove(Incident incident) {
+        byId.remove(incident.id(), incident);
+    }
+
+    synchronized List<Incident> list() {
+        return List.copyOf(byId.values());
+    }
+
+    synchronized boolean isEmpty() {
+        return byId.isEmpty();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.usher.gateway.control.incident;
+
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.verdict.FigureFormat;
+import dev.usher.gateway.core.verdict.GatewayOverview;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Turns the steps of all listeners into the incidents of one process. *Not thread-safe.*
+final class IncidentTracker {
+    private final GatewayInstance self;
+    private final GatewayOverview overview;
+    private final Map<ListenerName, ListenerEpisodes> listeners = new HashMap<>();
+    private long episodes;
+
+    IncidentTracker(GatewayInstance self, GatewayOverview overview) {
+        this.self = self;
+        this.overview = overview;
+    }
+
+    /// Must be called once for each step. Returns the incidents that have begun or grown.
+    List<Incident> onStep() {
+        var figures = overview.listeners();
+        listeners.keySet().retainAll(figures.stream().map(ListenerFigures::name).collect(Collectors.toSet()));
+        return figures.stream()
+                .flatMap(each -> episodesOf(each).onStep(each).stream())
+                .toList();
+    }
+
+    /// The incident that it would be if the process died after the last step. Requests do not count, as their senders
+    /// notice the end.
+    Incident ifKilled() {
+        var holding = overview.listeners().stream()
+                .filter(each -> each.unit() == TrafficUnit.MESSAGES && waiting(each) > 0)
+                .toList();
+        long amount = holding.stream().mapToLong(IncidentTracker::waiting).sum();
+        var senders = new SenderAmounts();
+        holding.forEach(each -> senders.addShares(episodesOf(each).shares(), waiting(each)));
+        var effect = amount == 0
+                ? "had no messages in memory"
+                : "had about " + TrafficUnit.MESSAGES.of(amount) + " only in memory";
+        if (holding.size() > 1) {
+            effect += holding.stream()
+                    .map(each -> FigureFormat.number((double) waiting(each)) + " of " + each.name())
+                    .collect(Collectors.joining(", ", " (", ")"));
+        }
+        long now = overview.measuredEpochMillis();
+        return new Incident(
+                self.process(),
+                self.name(),
+                Incident.Kind.UNCLEAN_END,
+                now,
+                now,
+                holding.size() == 1 ? holding.getFirst().name().value() : null,
+                holding.stream()
+                        .flatMap(each -> each.clusters().stream())
+                        .map(ClusterName::value)
+                        .distinct()
+                        .toList(),
+                null,
+                null,
+                LivenessFile.CAUSE,
+                effect,
+                amount,
+                TrafficUnit.MESSAGES,
+                senders.largest());
+    }
+
+    private ListenerEpisodes episodesOf(ListenerFigures listener) {
+        return listeners.computeIfAbsent(listener.name(), _ -> new ListenerEpisodes(overview, this::newEpisode));
+    }
+
+    private Episode newEpisode(Incident.Kind kind) {
+        episodes++;
+        return new Episode(self.process() + "-" + episodes, self.name(), kind);
+    }
+
+    private static long waiting(ListenerFigures listener) {
+        return listener.steps().getLast().waiting();
+    }
+}

@@ -1,0 +1,200 @@
+package dev.usher.gateway.control.incident;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.store.GatewayInstance;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Saves incidents in the store. Those that no store takes go into the folder, and from there into the store when it is
+/// back. What cannot be saved at all is tried again in the next round.
+///
+/// [#write] blocks, and runs on one thread at a time. The other methods are *thread-safe,* and do not block.
+final class IncidentWriter {
+    private static final System.Logger LOG = System.getLogger(IncidentWriter.class.getName());
+    private static final long TRIM_NANOS = Duration.ofHours(1).toNanos();
+
+    private final @Nullable StoredIncidents store;
+    private final @Nullable IncidentFolder folder;
+    private final @Nullable LivenessFile liveness;
+    private final Ticker ticker;
+    private final IncidentSet known;
+    private final IncidentSet unsaved;
+    private final IncidentSet inFolder;
+
+    /// The ids of the last write to the store. Only other ids can have added rows.
+    private Set<String> lastStored = Set.of();
+
+    private boolean storeTrimDue = true;
+    private long trimmedNanos;
+    private @Nullable IOException problem;
+    private volatile boolean folderWorks = true;
+    private volatile boolean othersMayRun;
+    private volatile long sinceEpochMillis;
+    private volatile @Nullable Incident uncleanEnd;
+
+    private interface FolderTask {
+        void run() throws IOException;
+    }
+
+    IncidentWriter(GatewayInstance self, @Nullable StoredIncidents store, @Nullable Path path, Ticker ticker) {
+        this.store = store;
+        this.folder = path == null ? null : new IncidentFolder(path.toAbsolutePath());
+        this.liveness = folder == null ? null : new LivenessFile(folder, self);
+        this.ticker = ticker;
+        this.known = new IncidentSet(ticker);
+        this.unsaved = new IncidentSet(ticker);
+        this.inFolder = new IncidentSet(ticker);
+        this.othersMayRun = folder != null;
+        this.sinceEpochMillis = ticker.epochMillis();
+        this.trimmedNanos = ticker.nanos();
+    }
+
+    void add(List<Incident> incidents) {
+        known.addAll(incidents);
+        if (store != null || folder != null) {
+            unsaved.addAll(incidents);
+        }
+    }
+
+    /// Those of this process, and those that were found in the folder.
+    List<Incident> known() {
+        return known.list();
+    }
+
+    boolean hasWork() {
+        return othersMayRun && folderWorks || !unsaved.isEmpty() || store != null && !inFolder.isEmpty();
+    }
+
+    boolean hasUsableFolder() {
+        return folder != null && folderWorks;
+    }
+
+    long sinceEpochMillis() {
+        return sinceEpochMillis;
+    }
+
+    @Nullable
+    Incident uncleanEnd() {
+        return uncleanEnd;
+    }
+
+    /// @param ifKilled null at an orderly stop
+    void write(@Nullable Incident ifKilled) {
+        problem = null;
+        attempt(() -> writeLiveness(ifKilled));
+        attempt(this::readOtherProcesses);
+        if (ticker.nanos() - trimmedNanos >= TRIM_NANOS) {
+            trimmedNanos = ticker.nanos();
+            storeTrimDue = true;
+            attempt(() -> removeFiles(inFolder.trim()));
+        }
+        if (store == null || !writeToStore(store)) {
+            attempt(this::writeToFolder);
+        }
+        // Last, as a successor reads the folder only until this file is gone.
+        if (liveness != null && ifKilled == null) {
+            attempt(liveness::delete);
+        }
+        logChange();
+    }
+
+    private void writeLiveness(@Nullable Incident ifKilled) throws IOException {
+        if (liveness != null && ifKilled != null) {
+            liveness.write(ifKilled);
+        }
+    }
+
+    /// A predecessor adds incidents until it ends, and may yet be killed.
+    private void readOtherProcesses() throws IOException {
+        if (othersMayRun && folder != null && liveness != null) {
+            boolean running = liveness.collectOthers(this::onUncleanEnd);
+            var found = folder.read();
+            known.addAll(found);
+            removeFiles(inFolder.addAll(found));
+            sinceEpochMillis = folder.usedSince(sinceEpochMillis);
+            othersMayRun = running;
+        }
+    }
+
+    private void onUncleanEnd(Incident incident) {
+        add(List.of(incident));
+        var earlier = uncleanEnd;
+        if (earlier == null || earlier.endedEpochMillis() < incident.endedEpochMillis()) {
+            uncleanEnd = incident;
+        }
+        LOG.log(
+                Level.WARNING,
+                "unclean end: an earlier process of this gateway was last alive at {0}, and {1}; see usher get incidents",
+                Instant.ofEpochMilli(incident.endedEpochMillis()).truncatedTo(ChronoUnit.SECONDS),
+                incident.effect());
+    }
+
+    private boolean writeToStore(StoredIncidents target) {
+        var moved = inFolder.list();
+        var all = Stream.concat(moved.stream(), unsaved.list().stream()).toList();
+        if (!all.isEmpty()) {
+            if (!target.write(all)) {
+                return false;
+            }
+            all.forEach(unsaved::remove);
+            moved.forEach(inFolder::remove);
+            // A predecessor may just be writing a later state. Its files are read again when it has ended.
+            if (!othersMayRun) {
+                attempt(() -> removeFiles(moved.stream().map(Incident::id).toList()));
+            }
+            var ids = all.stream().map(Incident::id).collect(Collectors.toSet());
+            storeTrimDue |= !lastStored.containsAll(ids);
+            lastStored = ids;
+        }
+        storeTrimDue = storeTrimDue && !target.trim();
+        return true;
+    }
+
+    private void writeToFolder() throws IOException {
+        if (folder != null) {
+            for (var incident : unsaved.list()) {
+                folder.write(incident);
+                unsaved.remove(incident);
+                removeFiles(inFolder.addAll(List.of(incident)));
+            }
+        }
+    }
+
+    private void removeFiles(List<String> ids) throws IOException {
+        if (folder != null) {
+            for (var id : ids) {
+                folder.remove(id);
+            }
+        }
+    }
+
+    private void attempt(FolderTask task) {
+        try {
+            task.run();
+        } catch (IOException failure) {
+            problem = failure;
+        }
+    }
+
+    private void logChange() {
+        boolean worked = folderWorks;
+        folderWorks = problem == null;
+        if (worked && problem != null) {
+            LOG.log(
+                    Level.WARNING,
+                    "incidents: {0} (expected: a writable gateway.data_dir with free space); traffic is not affected, but a restart may forget incidents",
+                    problem.toString());
+        } else if (!worked && folderWorks) {
+            LOG.log(Level.INFO, "incidents: gateway.data_dir can be written again");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.usher.gateway.control.incident;
+
+import dev.usher.gateway.control.store.GatewayReportRows;
+import dev.usher.gateway.control.store.Store;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// The incidents of all gateways on a store. Each call blocks for a moment at most. *Thread-safe.*
+record StoredIncidents(Store store) {
+    private static final long WAIT_SECONDS = 2;
+
+    /// Empty while the store is unavailable.
+    Optional<List<Incident>> read() {
+        return store.availability().reachable()
+                ? await(store.read(transaction -> decode(transaction.gatewayReports())))
+                : Optional.empty();
+    }
+
+    /// Returns whether the store has them.
+    boolean write(List<Incident> incidents) {
+        return store.availability().writable()
+                && await(store.writeInternalState(transaction -> {
+                            var rows = transaction.gatewayReports();
+                            incidents.forEach(each ->
+                                    rows.putIncident(each.id(), each.endedEpochMillis(), each.amount(), each.encode()));
+                            return true;
+                        }))
+                        .isPresent();
+    }
+
+    /// Applies the limits, and returns whether it could.
+    boolean trim() {
+        return store.availability().writable()
+                && await(store.writeInternalState(transaction -> {
+                            var rows = transaction.gatewayReports();
+                            // Only the database's clock decides on age, so that one gateway's wrong clock deletes
+                            // nothing.
+                            rows.removeIncidentsOlderThan(IncidentRetention.AGE_MAX);
+                            IncidentRetention.surplus(decode(rows), 0).forEach(rows::removeIncident);
+                            return true;
+                        }))
+                        .isPresent();
+    }
+
+    private static List<Incident> decode(GatewayReportRows rows) {
+        return rows.incidents(10 * IncidentRetention.COUNT_MAX).stream()
+                .flatMap(text -> Incident.decode(text).stream())
+                .toList();
+    }
+
+    /// The store logs its own outages.
+    private static <T> Optional<T> await(CompletableFuture<T> call) {
+        return call.thenApply(Optional::of)
+                .orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(_ -> Optional.empty())
+                .join();
+    }
+}

@@ -1,0 +1,12 @@
+package dev.usher.gateway.core.verdict;
+
+import java.util.List;
+
+/// A trouble of a listener's last minute that concerns its senders, and is not the noise of scanners. *Immutable.*
+///
+/// @param verb what happened to the traffic, as in `possibly lost`
+public record SenderTrouble(Trouble trouble, Finding finding, String verb) {
+    public static List<SenderTrouble> of(ListenerFigures listener) {
+        return new TroubleFindings(listener, listener.clusters()).ofSenders();
+    }
+}

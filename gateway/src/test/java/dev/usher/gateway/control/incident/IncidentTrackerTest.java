@@ -1,0 +1,123 @@
+package dev.usher.gateway.control.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.ClusterFigures;
+import dev.usher.gateway.core.verdict.SampleFigures;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class IncidentTrackerTest {
+    private static final Trouble DENIED = new Trouble(false, "acl_denied", TrafficUnit.MESSAGES, null);
+
+    private final FakeTicker time = new FakeTicker();
+    private final long start = time.epochMillis();
+    private final ObservedProcess process = new ObservedProcess("edge a", null, null, time);
+
+    @Test
+    void aLossIsStillToldTwoMinutesLater() {
+        process.delivers(1);
+        process.loses(40);
+        process.delivers(60);
+
+        var incident = process.incidents().getFirst();
+        assertThat(incident.startedEpochMillis()).isEqualTo(start + 2000);
+        assertThat(incident.endedEpochMillis()).isEqualTo(start + 82_000);
+        assertThat(new IncidentSummary(time.epochMillis(), true).of(process.incidents()))
+                .isEqualTo(
+                        "lost 1,600 messages, all from 0.0.0.7, until 2 min ago (the receive buffer of syslog overflows)");
+        assertThat(process.log.read().coverage())
+                .isEqualTo(new IncidentLog.Coverage(IncidentLog.Place.MEMORY, start, false, false));
+    }
+
+    @Test
+    void aPauseOfAMinuteEndsAnEpisodeAndNoStepCountsTwice() {
+        for (int pause : List.of(28, 29, 30, 0)) {
+            process.loses(1);
+            process.delivers(pause);
+        }
+
+        assertThat(process.amounts()).containsExactly(40L, 40L, 80L);
+    }
+
+    @Test
+    void aPortScanIsNoIncident() {
+        process.delivers(3);
+        process.steps(2, each -> each.fails(DENIED, false, 100, 1));
+        process.delivers(40);
+
+        assertThat(process.incidents()).isEmpty();
+    }
+
+    @Test
+    void steadyRefusalsCountFromBeforeTheirFinding() {
+        process.steps(1, each -> each.fails(DENIED, false, 0, 1));
+        assertThat(process.incidents()).isEmpty();
+
+        process.steps(19, each -> each.fails(DENIED, false, 0, 1));
+
+        assertThat(process.incidents()).map(Incident::effect).containsExactly("refused 800 messages");
+        assertThat(process.incidents().getFirst().startedEpochMillis()).isEqualTo(start);
+    }
+
+    @Test
+    void messagesThatWaitedInMemoryFirstCountAsSpooledAndKeepTheirSender() {
+        process.overview.top = List.of(sender("10.0.0.1", 20));
+        process.steps(1, each -> each.holds(460, 0.5));
+        process.overview.top = List.of();
+        process.steps(3, each -> each.spools(SpoolBacklog.State.HOLDING, 50_000, 0));
+        process.steps(3, each -> each.spools(SpoolBacklog.State.EMPTY, 0, 500));
+
+        assertThat(process.incidents()).singleElement().satisfies(each -> {
+            assertThat(each.effect()).isEqualTo("spooled 500 messages");
+            assertThat(each.senders()).containsExactly(new Incident.Sender("10.0.0.1", 500));
+            assertThat(each.endedEpochMillis()).isEqualTo(start + 8000);
+        });
+    }
+
+    @Test
+    void aFallbackNamesItsBusiestSenders() {
+        process.overview.top = List.of(sender("10.0.0.1", 10), sender("10.0.0.2", 40));
+        process.overview.clusters =
+                List.of(new ClusterFigures(new ClusterName("logs"), List.of(), "spare", true, Map.of()));
+        process.delivers(5);
+
+        assertThat(process.incidents()).singleElement().satisfies(each -> {
+            assertThat(each.effect()).isEqualTo("delivered 500 messages while on the fallback");
+            assertThat(each.senders())
+                    .containsExactly(new Incident.Sender("10.0.0.2", 400), new Incident.Sender("10.0.0.1", 100));
+        });
+    }
+
+    @Test
+    void theLargestSenderOutlastsThousandsOfSmallOnes() {
+        var senders = new SenderAmounts();
+        senders.add("large", 50);
+
+        IntStream.range(0, 2000).forEach(i -> senders.add("small" + i, 1));
+
+        assertThat(senders.largest()).hasSize(10).startsWith(new Incident.Sender("large", 50));
+    }
+
+    private static SenderRate sender(String address, double rate) {
+        return new SenderRate(
+                SenderRate.By.ADDRESS,
+                address,
+                SampleFigures.LISTENER,
+                TrafficUnit.MESSAGES,
+                rate,
+                0,
+                0,
+                null,
+                0,
+                false);
+    }
+}
