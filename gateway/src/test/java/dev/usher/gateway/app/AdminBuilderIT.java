@@ -98,6 +98,7 @@ class AdminBuilderIT {
     }
 
     @Test
+    @Tag("soak")
     void aWrongHttp2PrefaceIsNotLogged() throws IOException {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         try (var gateway = gateway()) {
@@ -119,6 +120,7 @@ class AdminBuilderIT {
 
     /// Their responses together are several times the memory of this gateway.
     @Test
+    @Tag("soak")
     void clientsThatPipelineWithoutReadingLeaveMemoryForOthers() throws IOException {
         var admin = authority.issue(folder, "admin", "127.0.0.1");
         var request = "GET /assets/main.js HTTP/1.1\r\nHost: a\r\n";

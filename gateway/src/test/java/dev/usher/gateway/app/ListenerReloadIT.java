@@ -121,6 +121,7 @@ class ListenerReloadIT {
 
     @Tag("full")
     @Test
+    @Tag("soak")
     void anAddressThatStaysLosesNothingWhateverHappensToItsListener() throws IOException {
         var udp = "name: udp-a, protocol: udp, address: '127.0.0.1:" + first + "', session: source,"
                 + " target: {cluster: one, service: udp}";

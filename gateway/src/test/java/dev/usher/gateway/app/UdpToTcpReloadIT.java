@@ -69,6 +69,7 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    @Tag("soak")
     void aRunningReplaySendsNoDatagramToTheNewPortOfItsService() throws IOException {
         beginReplay(50);
 
@@ -78,6 +79,7 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    @Tag("soak")
     void theReplayOfARenamedListenerSendsNoDatagramToTheNewPort() throws IOException {
         beginReplay(50);
 
@@ -88,6 +90,7 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    @Tag("soak")
     void theReplayOfARemovedListenerSendsNoDatagramToAPortOfALaterReload() throws IOException {
         beginReplay(50);
 
@@ -98,6 +101,7 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    @Tag("soak")
     void whatWasReplayedIsNotRepeatedAtTheNewPort() throws IOException {
         beginReplay(1);
 
@@ -108,6 +112,7 @@ class UdpToTcpReloadIT {
     }
 
     @Test
+    @Tag("soak")
     void aPortThatRefusedOneProtocolIsUsedWithTheOther() throws IOException {
         firewall.close();
         startWithoutDirectors();

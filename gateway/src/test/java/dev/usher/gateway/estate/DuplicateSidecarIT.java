@@ -25,6 +25,7 @@ class DuplicateSidecarIT {
     private Path folder;
 
     @Test
+    @Tag("soak")
     void aSidecarReportsASecondOneForItsDirector() {
         int firstPort = ports.findConsecutive(2);
         try (var first = sidecar("first", firstPort, ports.findConsecutive(2), "127.0.0.1")) {

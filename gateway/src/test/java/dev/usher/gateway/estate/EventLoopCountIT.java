@@ -20,6 +20,8 @@ class EventLoopCountIT {
     private static final int DEVICES = 40;
 
     @Test
+    @Tag("soak")
+    @Tag("upgrades")
     void aSuccessorWithFewerEventLoopsReadsAllUdpSockets(@TempDir Path folder) throws Exception {
         try (var gateway = new ReplaceableGateway(folder)) {
             gateway.edit("shutdown: {ready_delay: 1s", "event_loops: 5, shutdown: {ready_delay: 0s");

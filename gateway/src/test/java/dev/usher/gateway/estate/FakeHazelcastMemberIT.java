@@ -34,6 +34,7 @@ class FakeHazelcastMemberIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"a web server", "a frame of 2 GiB"})
+    @Tag("soak")
     void aFakeHazelcastMemberDoesNotStopTheGateway(String kind) throws IOException {
         int port = FreePorts.reserveConsecutive(2);
         var responses = new AtomicInteger();

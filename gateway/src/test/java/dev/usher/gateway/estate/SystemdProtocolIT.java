@@ -53,6 +53,8 @@ class SystemdProtocolIT {
     private Path folder = Path.of("");
 
     @Test
+    @Tag("soak")
+    @Tag("upgrades")
     void whatArrivesBeforeTheStartIsServedAndSystemdFollowsATakeover() throws Exception {
         Epoll.ensureAvailability();
         var name = "usher-test-" + UUID.randomUUID();

@@ -175,6 +175,7 @@ class TokenRevocationIT {
     }
 
     @Test
+    @Tag("soak")
     void aGatewayThatDoesNotConfirmARevocationIsNamed() {
         var token = editor.createToken("local", "hanging");
         var value = Objects.requireNonNull(token.value());
@@ -195,6 +196,7 @@ class TokenRevocationIT {
     }
 
     @Test
+    @Tag("soak")
     void anExpiredTokenIsRejectedAndItsStreamsAreClosed() throws IOException {
         var value = TokenValue.generate(new SecureRandom());
         long expires = ticker.epochMillis() + Duration.ofSeconds(15).toMillis();

@@ -71,9 +71,19 @@ class ReleasedStoresIT {
     @TempDir
     private Path folder = Path.of("");
 
+    @Test
+    void theSqliteStoreOfTheLastReleaseHasEverything() throws Exception {
+        assertSqliteStoreHasEverything(Release.LAST);
+    }
+
+    @Tag("soak")
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderReleases")
     void aSqliteStoreHasEverything(Release release) throws Exception {
+        assertSqliteStoreHasEverything(release);
+    }
+
+    private void assertSqliteStoreHasEverything(Release release) throws Exception {
         try (var installation = new RecordedInstallation(release, SQLITE, folder)) {
             assertEverythingIsThere(installation);
         }

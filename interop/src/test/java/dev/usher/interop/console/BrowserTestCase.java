@@ -9,7 +9,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.RequestOptions;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,19 +112,23 @@ abstract class BrowserTestCase {
 
     /// Fails if axe finds anything in the page as it is now, in the dark or the light theme.
     static void assertAccessible(Page page) {
-        var findings = new ArrayList<String>();
+        if (Boolean.FALSE.equals(page.evaluate("'axe' in window"))) {
+            page.evaluate(AxeBuilder.getAxeScript());
+        }
         for (var scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            page.evaluate("document.getAnimations().filter(a => a instanceof CSSTransition).forEach(a => a.finish())");
-            var results = new AxeBuilder(page).setLegacyMode(true).analyze();
-            assertThat(results.getPasses()).as("rules that axe checked").isNotEmpty();
-            for (var rule : results.getViolations()) {
-                rule.getNodes()
-                        .forEach(node -> findings.add(scheme + " " + rule.getId() + " " + node.getTarget() + ": "
-                                + node.getFailureSummary()));
-            }
+            // Only violations leave the browser: describing and copying all that passes takes longer than the check.
+            var findings = (List<?>) page.evaluate("""
+                    async () => {
+                      document.getAnimations().filter(a => a instanceof CSSTransition).forEach(a => a.finish());
+                      const {passes, violations} = await axe.run({resultTypes: ['violations']});
+                      if (!passes.length) return ['no rule was checked'];
+                      return violations.flatMap(({id, nodes}) => nodes.map(n => `${id} ${n.target}: ${n.failureSummary}`));
+                    }""");
+            assertThat(findings)
+                    .as("findings of axe at %s, %s", page.url(), scheme)
+                    .isEmpty();
         }
-        assertThat(findings).as("findings of axe at %s", page.url()).isEmpty();
     }
 
     static void screenshot(Page page, String name) {

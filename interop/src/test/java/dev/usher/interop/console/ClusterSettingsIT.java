@@ -195,6 +195,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void theSecondOfTwoEditorsSeesWhatChangedAndLosesNothing() {
         var path = createCluster("two");
         api().patch(path, "{\"access\": {\"restriction\": {\"enabled\": true, \"sources\": [\"10.0.0.1\"]}}}");
@@ -255,6 +256,7 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void aSessionThatEndsLosesNothingTyped() {
         var path = createCluster("end");
         var form = new FormPage(open(path + "/access"));

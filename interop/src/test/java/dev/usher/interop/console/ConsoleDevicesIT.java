@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the console shows of the traffic of Devices.
@@ -70,6 +71,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
 
     /// The answer of the API is made up, as a Device needs minutes to fall silent.
     @Test
+    @Tag("soak")
     void silentDevicesAndAFullListenerStandOut() {
         var items = List.of(
                 item("fw-berlin", "10.1.0.7", "silent", 7_500),

@@ -77,6 +77,7 @@ class ConsoleNavigationIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
     void emptyListsOfferTheNextStep() {
         var page = open("/directors");
         assertThat(page.getByText("There is no Director yet")).isVisible();

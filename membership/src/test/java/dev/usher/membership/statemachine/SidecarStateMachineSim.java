@@ -73,6 +73,8 @@ class SidecarStateMachineSim {
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("soak")
+    @Tag("simulations")
     void eachBrokenRuleIsFound(StateMachineMutant mutant) {
         var detected = false;
         for (long seed = 0; seed < SCHEDULES && !detected; seed++) {

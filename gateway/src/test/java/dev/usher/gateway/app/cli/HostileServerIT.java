@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ class HostileServerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"wait cluster a b c --timeout 0s", "--complete describe cluster a"})
+    @Tag("soak")
     void waitAndCompletionGiveUpOnASilentServer(String command) throws IOException {
         long start = Ticker.system().nanos();
 

@@ -153,6 +153,7 @@ class StoreCommandsIT extends CommandFixture {
     }
 
     @Test
+    @Tag("soak")
     void printsGatewaysThatDidNotConfirmARevocation() {
         estate.storeDependencies()
                 .store()

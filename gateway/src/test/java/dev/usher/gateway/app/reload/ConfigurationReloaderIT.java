@@ -148,6 +148,7 @@ class ConfigurationReloaderIT {
 
     @Tag("full")
     @Test
+    @Tag("soak")
     void trafficHistorySurvivesAReload() throws IOException {
         try (var gateway = start();
                 var upload = new Socket(InetAddress.ofLiteral("127.0.0.1"), agents)) {

@@ -81,7 +81,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void withoutAnotherGatewayNothingIsWarmed() {
         peer.answerWith("");
 
@@ -169,7 +169,7 @@ class WarmUpIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void aGatewayStartsAlthoughItsWarmUpFails() {
         try (var gateway = start(folder.resolve("missing"), "").awaitReady()) {
             awaitStartLine(gateway);

@@ -65,6 +65,7 @@ class FirstUserSetupIT {
     }
 
     @Test
+    @Tag("soak")
     void anUnreadableFileEndsTheStart() throws Exception {
         Files.createDirectories(folder.resolve("data"));
         Files.writeString(folder.resolve("data/first-user.json"), "{}");
@@ -77,6 +78,7 @@ class FirstUserSetupIT {
 
     /// Its password is shown once, so a start that fails for another mistake must not use it up.
     @Test
+    @Tag("soak")
     void noFirstUserIsCreatedWhenAListenersCertificateIsMissing() throws Exception {
         write("");
         var file = folder.resolve("gateway.yaml");

@@ -30,6 +30,7 @@ class ControlChannelProcessIT {
     Path folder = Path.of("");
 
     @Test
+    @Tag("soak")
     void aSidecarEnrolsIsListedAndReceivesADrain() {
         var ports = new LocalPorts();
         int controlPort = ports.findFree();

@@ -196,6 +196,7 @@ class DirectivesIT {
     }
 
     @Test
+    @Tag("soak")
     void aSidecarThatDoesNotReadIsDisconnected() {
         var identity = connected(control).readAndClose(RecordingSidecar::identity);
         control.awaitNotConnected("director-1");

@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -133,6 +134,7 @@ class EnrolmentIT {
     }
 
     @Test
+    @Tag("soak")
     void anUnfinishedEnrolmentRequestTimesOut() {
         try (var control = TestControlChannel.open(folder, "edge-1");
                 var client = new MisbehavingSidecar(control, null)) {

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class NamedGatewayIT {
     }
 
     @Test
+    @Tag("soak")
     void aSidecarPassesADeadAddressAndReconnectsWhileLookupsFail(@TempDir Path folder) {
         var name = new TestHostName("127.0.1.3", "127.0.0.1");
         try (var control = TestControlChannel.open(folder, "edge-1")) {

@@ -78,6 +78,8 @@ class SidecarStatusIT {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("control")
     void aSidecarReconnectsAfterAGatewayRestart() {
         try (var sidecar = RecordingSidecar.of("director-1", folder, control.newEnrolmentKey("director-1"), control)) {
             sidecar.awaitConnected(control);

@@ -108,6 +108,7 @@ class HazelcastRosterWatcherIT {
     }
 
     @Test
+    @Tag("soak")
     void keepsEntriesWhenDirectorsAreReplaced() throws InterruptedException {
         sidecars.joinAll();
         watcher.start();
@@ -131,6 +132,7 @@ class HazelcastRosterWatcherIT {
     }
 
     @Test
+    @Tag("soak")
     void connectsToSidecarsAtTheirNewAddresses() throws InterruptedException {
         var before = sidecars.target().sidecars().stream()
                 .map(each -> new SidecarMeshAddress(each.name(), each.address(), FreePorts.reserveConsecutive(2)))
@@ -149,6 +151,7 @@ class HazelcastRosterWatcherIT {
     }
 
     @Test
+    @Tag("soak")
     void aClosedWatcherLeavesNoClientThreads() throws InterruptedException {
         sidecars.joinAll();
         for (int round = 0; round < 10; round++) {

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +134,7 @@ class TokenConnectionCountsIT {
     }
 
     @Test
+    @Tag("soak")
     void countsOfAStoppedGatewayExpire() {
         tokenUsage2.inFlight = Map.of(digest(1), 5);
 

@@ -46,6 +46,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,6 +288,7 @@ class LongLivedStreamsIT {
     }
 
     @Test
+    @Tag("soak")
     void aDirectorThatNeverFinishesItsFrameCannotKeepTheWebSocketOpen() throws Exception {
         var stuck = StubDirector.scripted("one", stub -> {
             stub.head();

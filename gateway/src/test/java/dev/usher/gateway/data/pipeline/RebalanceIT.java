@@ -36,6 +36,7 @@ class RebalanceIT {
     private final StubDirector first = directors.getFirst();
 
     @Test
+    @Tag("soak")
     void twoThousandWebSocketsAreEvenAgainAfterADirectorReturns() {
         assertEvenAgain(BalancingPolicy.LEAST_REQUESTS);
     }

@@ -102,6 +102,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void successorsContinueAfterAFrozenAndAfterAKilledCoordinator() {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
             rollout.holdAll().start();

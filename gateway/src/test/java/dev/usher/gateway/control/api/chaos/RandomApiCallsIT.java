@@ -39,7 +39,7 @@ class RandomApiCallsIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void noRuleIsBrokenOnPostgresql() throws Exception {
         runOnPostgresql(CALLS);
     }

@@ -166,6 +166,7 @@ class AdminHttp2IT {
 
     @Tag("full")
     @Test
+    @Tag("soak")
     void connectionsThatSendNoPrefaceCountTowardsTheLimit() throws Exception {
         openEventStream(1);
         var silent = new ArrayList<SSLSocket>();

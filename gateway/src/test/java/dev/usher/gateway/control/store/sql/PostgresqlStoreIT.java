@@ -132,6 +132,7 @@ class PostgresqlStoreIT extends AnyStoreIT {
 
     /// It takes about 2 s. The limit leaves room for a busy machine, but is below the 15 s of other connections.
     @Test
+    @Tag("soak")
     void thePollReplacesASilentConnectionWithoutAnOutage() throws Exception {
         change(changes -> changes.put(director("a")));
         try (var proxy = BreakableTcpProxy.to(location().port());
@@ -157,6 +158,7 @@ class PostgresqlStoreIT extends AnyStoreIT {
     }
 
     @Test
+    @Tag("soak")
     void aSlowDatabaseIsNoOutage() throws Exception {
         long reachableSince = store().availability().sinceNanos();
         try (var connection = server().connect(location());
@@ -316,6 +318,7 @@ class PostgresqlStoreIT extends AnyStoreIT {
     /// If the gateway created tables there, the restore would fail, and until then there would be no
     /// clusters.
     @Test
+    @Tag("soak")
     void anEmptyDatabaseIsRejectedUntilTheBackupIsRestored() throws Exception {
         change(changes -> changes.put(director("a")));
         long storeId = store().changeCounters().storeId();

@@ -71,6 +71,8 @@ class DeliverySim {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("simulations")
     void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
         assertFinds("delivery.CloseMachine.lacksWitness", 0, "lost uncounted");
     }

@@ -232,6 +232,7 @@ class Http2AbuseIT {
 
     /// Answers to HEAD have no body, so no flow control holds them back.
     @Test
+    @Tag("soak")
     void aClientThatNeverReadsItsAnswersTakesLittleMemory() throws IOException {
         long peak = 0;
         try (var gateway = TestGatewayOptions.withPooledBuffers(silent)

@@ -76,6 +76,7 @@ class HttpPeersIT {
 
     /// nginx retires a connection with a single GOAWAY, by default after 1,000 requests.
     @Test
+    @Tag("soak")
     void largeCallsSurviveTheConnectionsThatNginxRetires() throws IOException {
         try (var _ = startGrpcio();
                 var _ = startNginx(
@@ -127,6 +128,7 @@ class HttpPeersIT {
     }
 
     @Test
+    @Tag("soak")
     void thePythonSdkLosesNoSpanAtARateLimit() {
         var direct = new CopyOnWriteArrayList<String>();
         var relayed = new CopyOnWriteArrayList<String>();

@@ -191,6 +191,7 @@ class StreamingIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("soak")
     void aSlowClientSlowsDownTheDirectorOnEachRequest(int requests) throws Exception {
         long bytes = 200 * MEBIBYTE;
         var started = new CompletableFuture<TestGateway>();

@@ -113,6 +113,7 @@ class WebSocketPeersIT {
     }
 
     @Test
+    @Tag("soak")
     void pythonTalksToVertx() throws Exception {
         var vertx = Vertx.vertx();
         var server = vertx.createHttpServer(new HttpServerOptions()
