@@ -3,6 +3,54 @@
 rule_files: [alerts.yaml]
 evaluation_interval: 1m
 tests:
+  - name: five minutes of errors fire although causes and gateways take turns, and one gateway stops
+    interval: 1m
+    input_series:
+      - {series: 'usher_findings{instance="a", listener="agents", state="losing", severity="error"}', values: '1 stale'}
+      - {series: 'usher_findings{instance="b", listener="syslog", state="holding", severity="error"}', values: '_ _ 1 stale 1 stale'}
+      - {series: 'usher_findings{instance="b", listener="agents", state="refusing", severity="error"}', values: '_ _ _ 1 stale'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: UsherNotDelivering, exp_alerts: []}
+      - eval_time: 4m
+        alertname: UsherNotDelivering
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Data is lost, senders are refused, or no room is left: holding at syslog."
+              runbook_url: docs/operate/runbooks.md#ushernotdelivering
+      - {eval_time: 9m, alertname: UsherNotDelivering, exp_alerts: []}
+
+  - name: a partial loss that lasts is a warning, and a single loss is nothing
+    interval: 1m
+    input_series:
+      - {series: 'usher_findings{instance="a", listener="syslog", state="losing", severity="warning"}', values: '1x6'}
+      - {series: 'usher_findings{instance="a", listener="agents", state="losing", severity="error"}', values: '1 1 stale'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: UsherListenerLosing, exp_alerts: []}
+      - eval_time: 4m
+        alertname: UsherListenerLosing
+        exp_alerts:
+          - exp_labels: {severity: warning, listener: syslog}
+            exp_annotations:
+              summary: "The listener syslog keeps losing data."
+              runbook_url: docs/operate/runbooks.md#usherlistenerlosing
+      - {eval_time: 4m, alertname: UsherNotDelivering, exp_alerts: []}
+
+  - name: a fallback fires if it lasts or keeps returning
+    interval: 1m
+    input_series:
+      - {series: 'usher_fallback_active{instance="a", cluster="west", fallback="north"}', values: '1 1 0 1 0 1 0x5'}
+      - {series: 'usher_fallback_active{instance="a", cluster="east", fallback="north"}', values: '1 1 0x9'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: UsherOnFallback
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: west, fallback: north}
+            exp_annotations:
+              summary: "Traffic for west goes to its fallback north."
+              runbook_url: docs/operate/runbooks.md#usheronfallback
+      - {eval_time: 10m, alertname: UsherOnFallback, exp_alerts: []}
+
   - name: a loss at two gateways is one alert, which ends
     interval: 1m
     input_series:

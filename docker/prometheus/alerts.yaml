@@ -6,6 +6,30 @@
 groups:
   - name: usher-1-is-anything-lost
     rules:
+      # The rule of `usher status`. It has no labels, so causes, listeners and gateways may take turns. The two minutes
+      # cover the 75 s for which the status shows the losses of a gateway that has stopped.
+      - alert: UsherNotDelivering
+        expr: count(max_over_time(usher_findings{severity="error"}[2m]))
+        for: 4m
+        keep_firing_for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            Data is lost, senders are refused, or no room is left
+            {{- with query "sort_desc(sum_over_time(usher_findings{severity='error'}[4m]))" }}{{ with (first .).Labels }}:
+            {{ .state }}{{ with .listener }} at {{ . }}{{ end }}{{ with .code }} ({{ . }}){{ end }}{{ end }}{{ end }}.
+          runbook_url: docs/operate/runbooks.md#ushernotdelivering
+
+      # Of any severity, so also cut messages, rejected spans and dropped copies.
+      - alert: UsherListenerLosing
+        expr: count by (listener) (max_over_time(usher_findings{state="losing"}[2m]))
+        for: 4m
+        keep_firing_for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The listener {{ $labels.listener }} keeps losing data.
+          runbook_url: docs/operate/runbooks.md#usherlistenerlosing
+
       # increase() misses what a gateway counted before its first scrape, so a young gateway's counter is taken whole.
       - alert: UsherMessagesLost
         expr: |
@@ -181,6 +205,15 @@ groups:
           summary: >-
             No Director of {{ $labels.cluster }} takes traffic from any gateway.
           runbook_url: docs/operate/runbooks.md#usherclusterdown
+
+      - alert: UsherOnFallback
+        expr: max by (cluster, fallback) (max_over_time(usher_fallback_active[2m])) == 1
+        for: 5m
+        keep_firing_for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Traffic for {{ $labels.cluster }} goes to its fallback {{ $labels.fallback }}.
+          runbook_url: docs/operate/runbooks.md#usheronfallback
 
       # A Director that is drained, disabled or being updated never has the condition `down`. The cause is no label, so
       # that the alert stays the same one when the cause changes.

@@ -66,6 +66,7 @@ metrics:
   usher_discovery_directors: The number of Directors that a pool has by the last good answer of DNS.
   usher_discovery_failing: This gauge is 1 while a pool's look-ups fail or are empty, and otherwise 0.
   usher_discovery_ignored_addresses: The number of addresses in a pool's last good answer that are not in use, such as those beyond 64.
+  usher_findings: The number of this gateway's findings in `usher status`, which exits with 4 for the severity `error` and with 3 for `warning`. A finding about several clusters names none.
   usher_flow_malformed_datagrams_total: The number of flow datagrams that were relayed although their sets could not be read to the end.
   usher_flow_replays_abandoned_total: The number of times that the gateway forgot an exporter's templates, because two Directors failed soon after getting them.
   usher_flow_sets_without_template_total: The number of data sets that were relayed although their template was not in the cache.

@@ -176,6 +176,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.control.monitoring",
                     List.of(
+                            "gateway.control.report",
                             "gateway.control.incident",
                             "gateway.core",
                             "gateway.control.api",

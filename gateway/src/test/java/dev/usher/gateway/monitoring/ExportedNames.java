@@ -1,7 +1,9 @@
 package dev.usher.gateway.monitoring;
 
+import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.condition.ClusterConditionRules;
 import dev.usher.gateway.control.condition.Condition;
+import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.observability.ExchangeMeters;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -21,8 +23,17 @@ final class ExportedNames {
     private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on) \\(([^)]+)\\)");
 
     /// Labels whose values are names that operators choose.
-    private static final Set<String> FREE_LABELS =
-            Set.of("job", "instance", "listener", "cluster", "director", "token", "device", "certificate", "folder");
+    private static final Set<String> FREE_LABELS = Set.of(
+            "job",
+            "instance",
+            "listener",
+            "cluster",
+            "director",
+            "token",
+            "device",
+            "certificate",
+            "folder",
+            "fallback");
 
     private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>();
 
@@ -42,6 +53,9 @@ final class ExportedNames {
         }
         Stream.of(ClusterConditionRules.Quorum.values())
                 .forEach(each -> add("usher_cluster_quorum_state", "state", each.label()));
+        Stream.of(Finding.State.values()).forEach(each -> add("usher_findings", "state", RecordEncoder.code(each)));
+        Stream.of(Finding.Severity.values())
+                .forEach(each -> add("usher_findings", "severity", RecordEncoder.code(each)));
         ExchangeMeters.GRPC_STATUSES.forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));
         add("usher_director_condition", "cause", "timeout");
     }

@@ -41,7 +41,7 @@ final class MonitoredEstate implements AutoCloseable {
                 address: 127.0.0.1:%2$d
                 routes:
                   - {match: {path_prefix: /typo}, target: {cluster: wets, service: http}}
-                  - {target: {cluster: west, service: http}}
+                  - {target: {cluster: west, service: http, fallback: {cluster: east, service: http}}}
               - {name: syslog, protocol: udp, spool: {size: 1MiB}, address: "127.0.0.1:%3$d", target: {cluster: east, service: syslog}}
               - name: mutual
                 address: 127.0.0.1:0

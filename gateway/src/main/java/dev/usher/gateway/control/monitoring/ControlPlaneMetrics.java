@@ -31,6 +31,7 @@ public final class ControlPlaneMetrics {
     public void write(GaugeWriter out) {
         writeGateway(out);
         writeUncleanEnd(out);
+        FindingGauges.write(api.localGateway().overview().findings(), out);
         writeTokens(out);
         for (var sidecars : api.clusterStates().clusterSidecars()) {
             ClusterStateGauges.write(api.clusterStates().view(sidecars), out);

@@ -27,6 +27,8 @@ import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.core.status.ListenerDevices;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestCertificates;
 import java.nio.file.Path;
@@ -53,6 +55,34 @@ class ControlPlaneGaugesTest {
     private final GaugeWriter out = (name, _) ->
             (value, labels) -> assertThat(written.put((name + " " + String.join(" ", labels)).strip(), value))
                     .isNull();
+
+    @Test
+    void findingsThatDifferOnlyInTheirSenderAreOneSeries() {
+        FindingGauges.write(List.of(loss("status_404", "10.0.0.1"), loss("status_404", "10.0.0.2")), out);
+
+        assertThat(written)
+                .containsOnly(Map.entry(
+                        "usher_findings state losing severity error listener in cluster west code status_404", 2L));
+    }
+
+    @Test
+    void findingsBeyondTheLimitKeepTheirStateAndSeverity() {
+        var findings = IntStream.range(0, FindingGauges.NAMED_MAX + 7)
+                .mapToObj(i -> loss("status_" + i, "10.0.0.1"))
+                .toList();
+
+        FindingGauges.write(findings, out);
+
+        assertThat(written)
+                .hasSize(FindingGauges.NAMED_MAX + 1)
+                .containsEntry("usher_findings state losing severity error listener  cluster  code", 7L);
+    }
+
+    private static Finding loss(String code, String sender) {
+        var subject = new Finding.Subject(new ListenerName("in"), List.of(WEST), code, sender, null);
+        var words = new Finding.Words("cause", "effect", "");
+        return new Finding(Finding.State.LOSING, Finding.Severity.ERROR, subject, words, 1, TrafficUnit.REQUESTS, null);
+    }
 
     @Test
     void tellsQuorumRosterAgeAndUpdatesOfACluster() {
