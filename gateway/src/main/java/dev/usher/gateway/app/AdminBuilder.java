@@ -16,6 +16,7 @@ import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.api.server.LocalApiServer;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
+import dev.usher.gateway.control.monitoring.UpkeepFindings;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.GatewayReportWriter;
@@ -85,6 +86,7 @@ final class AdminBuilder {
                 data.health(),
                 operatorAccess.authenticationDependencies(),
                 control.storeApi(),
+                tokenUses(data, control.storeApi())::lastUsedEpochMillis,
                 context::declarations,
                 control.controlChannel()::channel,
                 data.dataPlane().rebalancer()::request,
@@ -96,9 +98,9 @@ final class AdminBuilder {
                 readiness(data),
                 context.ticker(),
                 events);
-        var gauges =
-                new ControlPlaneMetrics(api, control.controlChannel()::authority, tokenUses(data, control.storeApi()));
+        var gauges = new ControlPlaneMetrics(api, control.controlChannel()::authority);
         data.meters().controlPlaneGauges(gauges::write);
+        data.dataPlane().overview().include(new UpkeepFindings(api, control.controlChannel()::authority)::current);
         var server = startServer(api, data.certificates());
         context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.
@@ -207,7 +209,7 @@ final class AdminBuilder {
                 new ReadinessCondition("not_shutting_down", () -> !shutdown.hasBegun()));
     }
 
-    /// Without a store the uses are collected too, for the metrics.
+    /// Without a store the uses are collected too, in memory.
     private TokenUseRecorder tokenUses(DataPlaneBuilder.Components data, @Nullable StoreApiDependencies stored) {
         if (stored != null) {
             return stored.tokenUses();

@@ -60,7 +60,9 @@ class ConsoleOverviewIT extends BrowserTestCase {
             }
 
             var _ = send("127.0.0.5", port + 1, 30);
-            look(page, "spooling", ".findings > :first-child", "Spooling: no Director left for audit");
+            look(page, "spooling", ".findings > :first-child", "Spooling: 1 of 1 Directors of audit is out");
+            assertThat(page.locator(".findings .notice")).hasCount(1);
+            assertThat(page.getByLabel("Effects")).containsText("safe in the spool");
             Assertions.assertThat(usher(gateway, 3, "status"))
                     .startsWith("SPOOLING")
                     .contains("safe in the spool");
@@ -96,12 +98,12 @@ class ConsoleOverviewIT extends BrowserTestCase {
         earlier.cancel(false);
         var _ = send("127.0.0.4", port, 40);
 
-        look(page, "silent", "[aria-label='Gone silent']", "127.0.0.3");
+        look(page, "silent", "[aria-label='Paused']", "127.0.0.3");
         look(page, "flooder", "[aria-label='Top senders'] tbody tr:first-child", "127.0.0.4");
         Assertions.assertThat(usher(gateway, 0, "status"))
                 .startsWith("ALL DELIVERED")
-                .contains("Top senders: 127.0.0.4", "Gone silent: 127.0.0.3");
-        Assertions.assertThat(usher(gateway, 0, "top")).containsSubsequence("127.0.0.4", "GONE SILENT", "127.0.0.3");
+                .contains("Top senders: 127.0.0.4", "Paused: 127.0.0.3");
+        Assertions.assertThat(usher(gateway, 0, "top")).containsSubsequence("127.0.0.4", "PAUSED", "127.0.0.3");
         Assertions.assertThat(gateway.api()
                         .items("/device-accounts?sort=rate")
                         .getFirst()

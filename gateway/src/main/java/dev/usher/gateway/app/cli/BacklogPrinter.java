@@ -33,7 +33,7 @@ final class BacklogPrinter {
     }
 
     static String ledger(JsonObject ledger) {
-        return ("%s received (%s by an earlier process) = %s confirmed + %s waiting + %s spooled"
+        return ("%s received (%s by an earlier process) = %s confirmed + %s unconfirmed + %s spooled"
                         + " + %s dropped + %s possibly lost")
                 .formatted(TextTable.values(
                                 ledger.copy().put("dropped", surelyDropped(ledger)),

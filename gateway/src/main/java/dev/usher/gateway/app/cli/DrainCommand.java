@@ -27,7 +27,7 @@ final class DrainCommand extends ApiCommand {
     /// How long after its deadline a drain may still have requests in flight.
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private static final String OTHER_GATEWAYS = "Other gateways, if any, may still have requests in flight:"
+    private static final String OTHER_GATEWAYS = "Other gateways, if any, may still have traffic in flight:"
             + " before stopping the Director, repeat this command at each with --context or --url.";
 
     @Mixin
@@ -36,7 +36,7 @@ final class DrainCommand extends ApiCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "Requests still in flight after this time are cut. Default: 60s.")
+            description = "Requests and connections still open after this time are cut. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 
     @Option(
@@ -44,7 +44,7 @@ final class DrainCommand extends ApiCommand {
             description = "Drains even when fewer than a majority of the cluster's Directors remain.")
     private boolean force;
 
-    @Option(names = "--wait", description = "Returns when this gateway has no request in flight. " + OTHER_GATEWAYS)
+    @Option(names = "--wait", description = "Returns when this gateway has nothing in flight. " + OTHER_GATEWAYS)
     private boolean wait;
 
     @Override
@@ -74,7 +74,7 @@ final class DrainCommand extends ApiCommand {
                         director + " is " + response.getString("state") + ": somebody else ended the drain."));
             }
         }
-        throw new IOException(director + " still has requests in flight, after its deadline.");
+        throw new IOException(director + " still has requests or connections open, after its deadline.");
     }
 
     private int printLast(JsonObject response) throws IOException {
@@ -91,7 +91,7 @@ final class DrainCommand extends ApiCommand {
         if (!isDrained(response)) {
             int inFlight = response.getInteger("in_flight");
             state = director + " is " + response.getString("state") + ": " + inFlight
-                    + (inFlight == 1 ? " request" : " requests") + " in flight, cut at "
+                    + (inFlight == 1 ? " request or connection" : " requests or connections") + " open, cut at "
                     + TIME.format(Instant.parse(response.getString("deadline"))
                             .atZone(context().zone())) + ".";
         }

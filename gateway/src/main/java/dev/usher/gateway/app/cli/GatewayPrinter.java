@@ -105,7 +105,7 @@ final class GatewayPrinter {
                 .put("REQUESTS", listener.getValue("requests"))
                 .put("MESSAGES", listener.getValue("messages"))
                 .put("CONFIRMED", ledger.getValue("confirmed"))
-                .put("WAITING", ledger.getValue("waiting"))
+                .put("UNCONFIRMED", ledger.getValue("waiting"))
                 .put("SPOOLED", ledger.getValue("spooled"))
                 .put("DROPPED", ledger.isEmpty() ? null : BacklogPrinter.surelyDropped(ledger))
                 .put("POSSIBLY LOST", ledger.getValue("possibly_lost"))

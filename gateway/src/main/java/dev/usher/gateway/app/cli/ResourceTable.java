@@ -33,8 +33,8 @@ final class ResourceTable {
     /// The cells of an object by their headings.
     static JsonObject row(ResourceKind kind, JsonObject object) {
         return switch (kind) {
-            case DIRECTOR -> withTrafficAndReason(director(object), object);
-            case CLUSTER -> withTrafficAndReason(cluster(object), object);
+            case DIRECTOR -> withTrafficAndReason(director(object), object, "FAILED ATTEMPTS 15M");
+            case CLUSTER -> withTrafficAndReason(cluster(object), object, "FAILED 15M");
             case DEVICE ->
                 object.containsKey("account")
                         ? DeviceAccountPrinter.row(object)
@@ -129,9 +129,9 @@ final class ResourceTable {
         };
     }
 
-    private static JsonObject withTrafficAndReason(JsonObject row, JsonObject object) {
+    private static JsonObject withTrafficAndReason(JsonObject row, JsonObject object, String failures) {
         if (object.getValue("traffic") instanceof JsonObject traffic) {
-            row.put("REQ/S", traffic.getValue("requests_per_second")).put("FAILED 15M", traffic.getValue("failures"));
+            row.put("REQ/S", traffic.getValue("requests_per_second")).put(failures, traffic.getValue("failures"));
         }
         var rotation = rotation(object);
         var reason = Objects.toString(condition(object).getValue("reason"), "");

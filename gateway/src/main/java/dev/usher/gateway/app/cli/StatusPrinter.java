@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Formats an overview in at most 20 lines.
 final class StatusPrinter {
     private static final int LINES_MAX = 20;
-    private static final int FINDINGS_MAX = 4;
+    private static final int FINDING_LINES_MAX = 11;
     private static final int NAMES_MAX = 4;
     private static final List<@Nullable Object> HEADER = List.of(
             "LISTENER", "COUNTS", "IN/S", "BYTES/S", "DELIVERED/S", "REFUSED/S", "LOST/S", "WAITING", "SPOOLED");
@@ -25,14 +24,8 @@ final class StatusPrinter {
 
     static String format(JsonObject overview, long nowMillis) {
         var findings = AdminApiClient.objects(overview, "findings");
-        var lines = new ArrayList<String>();
-        findings.stream()
-                .limit(FINDINGS_MAX)
-                .forEach(each -> lines.addAll(
-                        finding(each, overview.getJsonArray("gateways").size() > 1)));
-        if (findings.size() > FINDINGS_MAX) {
-            lines.add(more(findings.size() - FINDINGS_MAX));
-        }
+        var printer = new FindingPrinter(overview.getJsonArray("gateways").size() > 1);
+        var lines = new ArrayList<>(printer.lines(findings, FINDING_LINES_MAX));
         if (overview.getValue("earlier") instanceof JsonObject earlier) {
             lines.add(IncidentPrinter.earlierLine(earlier, nowMillis));
         }
@@ -46,31 +39,6 @@ final class StatusPrinter {
         lines.addAll(listeners(overview, LINES_MAX - lines.size() - footer.size()));
         lines.addAll(footer);
         return lines.stream().map(ControlCharacterEscaper::escapeLine).collect(Collectors.joining("\n", "", "\n"));
-    }
-
-    private static List<String> finding(JsonObject finding, boolean severalGateways) {
-        var state = finding.getString("state");
-        var gateways = finding.getJsonArray("gateways").stream().toList();
-        var others = gateways.size() > 1 ? "; also at " + names(gateways.subList(1, gateways.size())) : "";
-        var where = severalGateways && !state.equals("all_delivered") && !state.equals("stale")
-                ? " [" + gateways.getFirst() + others + "]"
-                : "";
-        var label = finding.getString("severity").equals("active")
-                ? "Note"
-                : state.replace('_', ' ').toUpperCase(Locale.ROOT);
-        var head = label + "  " + finding.getString("text") + where;
-        var next = finding.getString("next_step") + aboutSender(finding);
-        return next.isEmpty() ? List.of(head) : List.of(head, "  " + next);
-    }
-
-    private static String aboutSender(JsonObject finding) {
-        if (!(finding.getValue("sender") instanceof String sender)) {
-            return "";
-        }
-        if (finding.getValue("director") == null) {
-            return " See: usher explain --refused --source " + sender;
-        }
-        return finding.getString("unit").equals("messages") ? " The Device is " + sender + "." : "";
     }
 
     /// Those with findings come first, and then the busiest.
@@ -113,7 +81,9 @@ final class StatusPrinter {
                                 TopCommand.sender(each, "name"),
                                 FigureFormat.number(each.getDouble("count")),
                                 each.getString("listener"),
-                                each.getValue("cause") == null ? "" : ", " + each.getString("cause")))
+                                TopCommand.cause(each)
+                                        .map(cause -> ", " + cause)
+                                        .orElse("")))
                 .toList();
         var silent = AdminApiClient.objects(senders, "silent").stream()
                 .map(each -> "%s (for %s at %s)"
@@ -128,10 +98,10 @@ final class StatusPrinter {
         long unlisted = senders.getLong("silent_total") - silent.size();
         return List.of(
                 "Top senders: " + names(top),
-                "Gone silent: " + names(silent) + (unlisted > 0 ? " and " + unlisted + " more; see usher top" : ""));
+                "Paused: " + names(silent) + (unlisted > 0 ? " and " + unlisted + " more; see usher top" : ""));
     }
 
-    private static String names(List<?> names) {
+    static String names(List<?> names) {
         return names.isEmpty()
                 ? "none"
                 : names.stream()
@@ -143,7 +113,7 @@ final class StatusPrinter {
                                 names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
     }
 
-    private static String more(int count) {
+    static String more(int count) {
         return "and " + count + " more; -o json has all";
     }
 }

@@ -10,13 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `usher top`: lists the senders of all gateways by their present rates, and those that have gone silent.
-@Command(name = "top", description = "Shows who sends most, who is refused, and who has gone silent.")
+/// `usher top`: lists the senders of all gateways by their present rates, and those that have paused.
+@Command(name = "top", description = "Shows who sends most, who is refused, and who has paused.")
 final class TopCommand extends WatchableCommand {
     @Option(
             names = "--by",
@@ -24,7 +25,10 @@ final class TopCommand extends WatchableCommand {
             description = "address (default), token, or tenant, which is that attribute of the token.")
     private SenderRate.By by = SenderRate.By.ADDRESS;
 
-    @Option(names = "--sort", paramLabel = "FIGURE", description = "count (default), bytes or refused.")
+    @Option(
+            names = "--sort",
+            paramLabel = "FIGURE",
+            description = "count (default), bytes, or refused, which includes lost.")
     private SenderRate.Ranking sort = SenderRate.Ranking.COUNT;
 
     @Option(names = "--listener", paramLabel = "LISTENER", description = "Only the senders of this listener.")
@@ -65,7 +69,7 @@ final class TopCommand extends WatchableCommand {
         var top = items.isEmpty()
                 ? nobody + " has sent in the last 6 s.\n"
                 : TextTable.format(
-                        List.of(by.name(), "LISTENER", "COUNTS", "IN/S", "BYTES/S", "REFUSED/S", "CAUSE"),
+                        List.of(by.name(), "LISTENER", "COUNTS", "IN/S", "BYTES/S", "REFUSED/S", "LOST/S", "CAUSE"),
                         items,
                         TopCommand::row);
         var stale = figures.getJsonArray("stale_gateways");
@@ -78,14 +82,24 @@ final class TopCommand extends WatchableCommand {
     }
 
     private static List<@Nullable Object> row(JsonObject item) {
+        // The field refused includes what is lost.
+        double lost = item.getDouble("lost", 0.0);
         return Arrays.asList(
                 sender(item, "name"),
                 item.getValue("listener"),
                 item.getValue("unit"),
                 FigureFormat.number(item.getDouble("count")),
                 DeviceAccountPrinter.size(item.getLong("bytes")),
-                FigureFormat.number(item.getDouble("refused")),
-                item.getValue("cause"));
+                FigureFormat.number(Math.max(0, item.getDouble("refused") - lost)),
+                FigureFormat.number(lost),
+                cause(item).orElse(null));
+    }
+
+    static Optional<String> cause(JsonObject item) {
+        var code = Optional.ofNullable(item.getString("cause"));
+        return item.getBoolean("slowed", false)
+                ? Optional.of(code.map(each -> each + ", ").orElse("") + "slowed")
+                : code;
     }
 
     private String silent(JsonObject figures) {
@@ -95,7 +109,7 @@ final class TopCommand extends WatchableCommand {
                 ? ""
                 : "\n"
                         + TextTable.format(
-                                List.of("GONE SILENT", "LISTENER", "FOR", "USUAL GAP", "GATEWAY"),
+                                List.of("PAUSED", "LISTENER", "FOR", "USUAL GAP", "GATEWAY"),
                                 silent,
                                 each -> Arrays.asList(
                                         sender(each, "address"),

@@ -11,18 +11,21 @@ import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that the management API reads or changes.
 ///
 /// @param storeDependencies null for a gateway without a store
+/// @param tokenLastUses when each token was last used at this gateway, in milliseconds since the epoch
 /// @param declarations what the configuration file declares now
 /// @param controlChannel gives the server that sidecars connect to; null without one, or before it is open
 /// @param rebalance starts the rebalancing of a cluster at this gateway
@@ -38,6 +41,7 @@ public record AdminApiDependencies(
         DataPlaneDirectorStatuses directorStatusProvider,
         AuthenticationDependencies authentication,
         @Nullable StoreApiDependencies storeDependencies,
+        Function<TokenDigest, @Nullable Long> tokenLastUses,
         Supplier<DeclaredClustersAndListeners> declarations,
         Supplier<@Nullable ControlChannelServer> controlChannel,
         Consumer<ClusterName> rebalance,

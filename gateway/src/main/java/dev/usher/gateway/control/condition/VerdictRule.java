@@ -42,7 +42,9 @@ final class VerdictRule {
         var severity = own.severity() == Severity.ERROR || finding.severity() == Finding.Severity.ERROR
                 ? Severity.ERROR
                 : Severity.WARNING;
-        var reason = Condition.sentence(wording.fact, finding.words().cause());
+        var reason = Condition.sentence(
+                finding.circumstances().ended() ? "In the last minute" : wording.fact,
+                finding.words().cause());
         return own.state() == State.HEALTHY
                 ? new Condition(wording.state, severity, reason, null)
                 : new Condition(own.state(), severity, own.reason() + " " + reason, own.sinceEpochMillis());

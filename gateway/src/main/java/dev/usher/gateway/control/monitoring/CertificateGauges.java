@@ -7,6 +7,8 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.GaugeWriter;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,18 +23,9 @@ public final class CertificateGauges {
             Collection<DirectorName> directors,
             @Nullable CertificateAuthority authority,
             GaugeWriter out) {
-        clusters.forEach(cluster -> writeSettings(cluster, out));
+        validities(clusters, authority).forEach((name, validity) -> add(out, name, validity));
         if (authority == null) {
             return;
-        }
-        add(out, "estate/authority", ValidityPeriod.of(authority.authorityCertificate()));
-        for (var cluster : ClusterSettings.sidecarsOf(clusters)) {
-            if (cluster.usesIssuedCertificates()) {
-                authority
-                        .loadedAuthorityCertificate(cluster.name())
-                        .ifPresent(loaded ->
-                                add(out, "cluster/" + cluster.name() + "/authority", ValidityPeriod.of(loaded)));
-            }
         }
         // A gauge of its own: only the gateway that renews a certificate knows the new date, so the latest one counts.
         var sidecars = out.gauge(
@@ -45,20 +38,40 @@ public final class CertificateGauges {
         }
     }
 
-    private static void writeSettings(ClusterSettings cluster, GaugeWriter out) {
+    /// By the names that the gauges give the certificates.
+    static Map<String, ValidityPeriod> validities(
+            Collection<ClusterSettings> clusters, @Nullable CertificateAuthority authority) {
+        var found = new LinkedHashMap<String, ValidityPeriod>();
+        clusters.forEach(cluster -> addSettings(cluster, found));
+        if (authority == null) {
+            return found;
+        }
+        found.put("estate/authority", ValidityPeriod.of(authority.authorityCertificate()));
+        for (var cluster : ClusterSettings.sidecarsOf(clusters)) {
+            if (cluster.usesIssuedCertificates()) {
+                authority
+                        .loadedAuthorityCertificate(cluster.name())
+                        .ifPresent(loaded ->
+                                found.put("cluster/" + cluster.name() + "/authority", ValidityPeriod.of(loaded)));
+            }
+        }
+        return found;
+    }
+
+    private static void addSettings(ClusterSettings cluster, Map<String, ValidityPeriod> found) {
         var prefix = "cluster/" + cluster.name();
         var tls = cluster.coordination().tls();
         if (tls.enabled()) {
             // A chain ends with its first expiry, a list of authorities with its last.
             Pem.validities(tls.certificate()).stream()
                     .min(ValidityPeriod.BY_END)
-                    .ifPresent(validity -> add(out, prefix + "/certificate", validity));
-            lastToExpire(tls.authorityCertificate()).ifPresent(validity -> add(out, prefix + "/ca", validity));
+                    .ifPresent(validity -> found.put(prefix + "/certificate", validity));
+            lastToExpire(tls.authorityCertificate()).ifPresent(validity -> found.put(prefix + "/ca", validity));
         }
         cluster.policies().services().forEach((name, service) -> {
             if (service.tls() != null) {
                 lastToExpire(service.tls().authorities())
-                        .ifPresent(validity -> add(out, prefix + "/service/" + name + "/ca", validity));
+                        .ifPresent(validity -> found.put(prefix + "/service/" + name + "/ca", validity));
             }
         });
     }

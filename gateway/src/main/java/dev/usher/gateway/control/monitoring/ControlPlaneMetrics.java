@@ -5,7 +5,6 @@ import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.incident.Incident;
 import dev.usher.gateway.control.store.StoreCopyCache;
-import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.status.GaugeWriter;
 import java.util.Map;
@@ -16,14 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class ControlPlaneMetrics {
     private final AdminApiDependencies api;
     private final Supplier<@Nullable CertificateAuthority> authority;
-    private final TokenUseRecorder tokenUses;
     private final @Nullable TokenSilenceCache tokenSilence;
 
-    public ControlPlaneMetrics(
-            AdminApiDependencies api, Supplier<@Nullable CertificateAuthority> authority, TokenUseRecorder tokenUses) {
+    public ControlPlaneMetrics(AdminApiDependencies api, Supplier<@Nullable CertificateAuthority> authority) {
         this.api = api;
         this.authority = authority;
-        this.tokenUses = tokenUses;
         var stored = api.storeDependencies();
         this.tokenSilence = stored == null ? null : new TokenSilenceCache(stored.store(), api.ticker());
     }
@@ -88,7 +84,7 @@ public final class ControlPlaneMetrics {
         var declared = api.declarations().get();
         new TokenGauges(
                         cluster -> declared.cluster(cluster) != null,
-                        tokenUses::lastUsedEpochMillis,
+                        api.tokenLastUses(),
                         tokenSilence == null ? Map.of() : tokenSilence.current(),
                         api.ticker().epochMillis())
                 .write(api.snapshots().current().clusters().values(), out);

@@ -33,10 +33,10 @@ public record TokenGauges(
     static final int LISTED_MAX = 50;
     static final Duration SILENT_AFTER = Duration.ofHours(1);
 
-    private static final Duration EXPIRING_WITHIN = Duration.ofDays(7);
+    static final Duration EXPIRING_WITHIN = Duration.ofDays(7);
     private static final Comparator<Token> BY_NAME =
             Comparator.comparing(token -> token.name().value());
-    private static final Comparator<Token> BY_EXPIRY =
+    static final Comparator<Token> BY_EXPIRY =
             Comparator.comparingLong(Token::expiresAtMillis).thenComparing(BY_NAME);
 
     public void write(Collection<Cluster> clusters, GaugeWriter out) {

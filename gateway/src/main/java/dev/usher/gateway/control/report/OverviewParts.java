@@ -8,6 +8,7 @@ import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.ListenerFlow;
 import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SenderTrouble;
 import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import java.util.ArrayList;
@@ -36,10 +37,14 @@ final class OverviewParts {
 
     private OverviewParts() {}
 
-    /// Of a process that has stopped only the losses matter.
+    /// Of a process that has stopped only the losses matter, and they have ended.
     static VerdictPart verdict(GatewayOverview overview, boolean stopped) {
-        var findings = overview.findings().stream()
-                .filter(each ->
+        var found = stopped
+                ? overview.listeners().stream()
+                        .flatMap(each -> SenderTrouble.of(each).stream())
+                        .map(SenderTrouble::finding)
+                : overview.findings().stream();
+        var findings = found.filter(each ->
                         stopped ? each.state() == Finding.State.LOSING : each.state() != Finding.State.ALL_DELIVERED)
                 .limit(FINDINGS_MAX)
                 .map(StoredFinding::of)

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The verdict and the listeners of all gateways, as the API shows them. Listeners with one name are added up.
 ///
-/// @param state that of the first finding, like `severity`
+/// @param state that of the worst finding, like `severity`, even if it has ended
+/// @param findings those that go on first
 public record OverviewSum(
         String state,
         String severity,
@@ -66,9 +67,11 @@ public record OverviewSum(
         if (!withSenders) {
             findings.replaceAll(each -> new SharedFinding(each.finding.withoutSender(), each.gateways));
         }
+        var worst = findings.getFirst().finding;
+        findings.sort(Comparator.comparing(SharedFinding::finding, StoredFinding.LIVE_FIRST));
         return new OverviewSum(
-                findings.getFirst().finding.state(),
-                findings.getFirst().finding.severity(),
+                worst.state(),
+                worst.severity(),
                 findings.stream().limit(OverviewParts.FINDINGS_MAX).toList(),
                 listeners,
                 estate.coverage());

@@ -17,10 +17,16 @@ record StoredFinding(
         double rate,
         String unit,
         @Nullable Long secondsUntilFull,
-        @Flattened Finding.Subject subject) {
+        @Flattened Finding.Subject subject,
+        @Flattened Finding.Circumstances circumstances) {
     static final Comparator<StoredFinding> WORST_FIRST = byRank(StoredFinding::severity, Finding.Severity.values())
             .thenComparing(byRank(StoredFinding::state, Finding.State.values()))
             .thenComparingDouble(each -> -each.rate);
+
+    /// Leaves notes at the end.
+    static final Comparator<StoredFinding> LIVE_FIRST = Comparator.comparing(StoredFinding::isNote)
+            .thenComparing(each -> each.circumstances.ended())
+            .thenComparing(WORST_FIRST);
 
     static StoredFinding of(Finding finding) {
         return new StoredFinding(
@@ -31,7 +37,8 @@ record StoredFinding(
                 OverviewParts.rounded(finding.rate()),
                 RecordEncoder.code(finding.unit()),
                 finding.secondsUntilFull(),
-                finding.subject());
+                finding.subject(),
+                finding.circumstances());
     }
 
     boolean isNote() {
@@ -41,7 +48,7 @@ record StoredFinding(
     StoredFinding withoutSender() {
         var anonymous =
                 new Finding.Subject(subject.listener(), subject.clusters(), subject.code(), null, subject.director());
-        return new StoredFinding(state, severity, text, words, rate, unit, secondsUntilFull, anonymous);
+        return new StoredFinding(state, severity, text, words, rate, unit, secondsUntilFull, anonymous, circumstances);
     }
 
     /// A value of a later release comes first.

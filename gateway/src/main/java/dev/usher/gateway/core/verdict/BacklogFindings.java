@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Says why messages of one listener wait in memory or in its spool, and for how long there is room.
 ///
 /// @param down its clusters that have neither a Director nor a fallback
-record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
+record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advice advice) {
     Stream<Finding> all() {
         var spool = listener.spool();
         if (spool == null || spool.state() == SpoolBacklog.State.EMPTY) {
@@ -21,7 +21,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
         }
         return spool.state() == SpoolBacklog.State.HOLDING
                 ? Stream.of(spooling(spool))
-                : Stream.concat(Stream.of(ofUnusable(spool, subject(listener.clusters()), rate())), holding());
+                : Stream.concat(Stream.of(ofUnusable(spool)), holding());
     }
 
     private Stream<Finding> holding() {
@@ -55,14 +55,12 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
         var messages = listener.unit().of(spool.messages());
         var flow = listener.presentFlow();
         var toEmpty = spool.secondsToEmpty();
-        boolean keepsUp = (flow.delivered().count() >= rate()
-                        || seconds == null && flow.delivered().count() > 0)
-                && ListenerFigures.flowOf(listener.steps()).delivered().count() > 0;
-        if (down.isEmpty() && (toEmpty != null || keepsUp)) {
+        var trend = new BacklogTrend(listener.steps());
+        if (down.isEmpty() && trend.isUnderControl()) {
             var words = new Finding.Words(
                     "the spool of " + listener.name() + " is being replayed",
                     messages + " left" + (toEmpty == null ? "" : ", for about " + FigureFormat.time(toEmpty)),
-                    listener.lastSuspect().map(SuspectMessages::nextStep).orElse(""));
+                    listener.lastSuspect().map(each -> each.nextStep(advice)).orElse(""));
             return new Finding(
                     Finding.State.SPOOLING,
                     Finding.Severity.ACTIVE,
@@ -76,37 +74,44 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
                 Finding.State.SPOOLING,
                 Finding.Severity.WARNING,
                 subject(listener.clusters()),
-                words("keeping " + messages + " safe in the spool" + forecast(seconds)),
+                words("keeping " + messages + " safe in the spool"
+                        + (down.isEmpty() && trend.grows() ? " while the backlog grows" : "") + forecast(seconds)),
                 rate(),
                 listener.unit(),
                 seconds);
     }
 
-    /// For a spool that is full, faulty or without a listener.
-    static Finding ofUnusable(SpoolBacklog spool, Finding.Subject subject, double rate) {
+    /// For a spool that is full or faulty.
+    private Finding ofUnusable(SpoolBacklog spool) {
         var name = "the spool of " + spool.listener();
-        var effect = "it holds " + TrafficUnit.MESSAGES.of(spool.messages());
-        boolean orphaned = spool.state() == SpoolBacklog.State.ORPHANED;
-        Finding.Words words;
-        if (orphaned) {
-            words = new Finding.Words(
-                    "no listener replays " + name,
-                    effect,
-                    "To deliver them, restore the listener, on any port. To give them up, delete " + spool.folder()
-                            + ".");
-        } else if (spool.fault() != null) {
-            words = new Finding.Words(name + " cannot use its disk", effect, "Mend the disk: " + spool.fault());
-        } else {
-            words = new Finding.Words(name + " is full", effect, "Bring a Director back, or raise spool.size.");
-        }
+        var words = spool.fault() == null
+                ? new Finding.Words(
+                        name + " is full",
+                        content(spool),
+                        advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK)))
+                : new Finding.Words(name + " cannot use its disk", content(spool), "Mend the disk: " + spool.fault());
         return new Finding(
                 Finding.State.SPOOLING,
-                orphaned ? Finding.Severity.WARNING : Finding.Severity.ERROR,
-                subject,
+                Finding.Severity.ERROR,
+                subject(listener.clusters()),
                 words,
-                rate,
+                rate(),
                 TrafficUnit.MESSAGES,
-                orphaned ? null : 0L);
+                0L);
+    }
+
+    static Finding ofOrphan(SpoolBacklog spool) {
+        var words = new Finding.Words(
+                "no listener replays the spool of " + spool.listener(),
+                content(spool),
+                "To deliver them, restore the listener, on any port. To give them up, delete " + spool.folder() + ".");
+        var subject = new Finding.Subject(spool.listener(), List.of(), null, null, null);
+        return new Finding(
+                Finding.State.SPOOLING, Finding.Severity.WARNING, subject, words, 0, TrafficUnit.MESSAGES, null);
+    }
+
+    private static String content(SpoolBacklog spool) {
+        return "it holds " + TrafficUnit.MESSAGES.of(spool.messages());
     }
 
     private double rate() {
@@ -128,7 +133,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
             return new Finding.Words(
                     "no Director left for " + listener.name(),
                     effect,
-                    ejected.map(ClusterFigures::nextStep).orElse(TroubleWords.BRING_BACK));
+                    ejected.map(ClusterFigures::nextStep).orElse(advice.of("", List.of(Advice.Remedy.BRING_BACK))));
         }
         var ofObstacle = obstacle()
                 .map(each -> each.director()
@@ -137,7 +142,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down) {
                                         + " to ten for each listener and gateway, plus one for each Device that shares none."
                                 : " does not answer: check whether it hangs or is overloaded."));
         var nextStep = Stream.concat(
-                        ofObstacle.stream(), listener.lastSuspect().map(SuspectMessages::nextStep).stream())
+                        ofObstacle.stream(), listener.lastSuspect().map(each -> each.nextStep(advice)).stream())
                 .reduce((one, other) -> one + " " + other);
         return new Finding.Words(
                 "Directors of " + listener.name() + " have not caught up",

@@ -17,10 +17,28 @@ public record Finding(
         Words words,
         double rate,
         TrafficUnit unit,
-        @Nullable Long secondsUntilFull) {
+        @Nullable Long secondsUntilFull,
+        Circumstances circumstances) {
     public static final Comparator<Finding> WORST_FIRST = Comparator.comparing(Finding::severity)
             .thenComparing(Finding::state)
             .thenComparing(Finding::rate, Comparator.reverseOrder());
+
+    /// A finding that goes on, and stands by itself.
+    public Finding(
+            State state,
+            Severity severity,
+            Subject subject,
+            Words words,
+            double rate,
+            TrafficUnit unit,
+            @Nullable Long secondsUntilFull) {
+        this(state, severity, subject, words, rate, unit, secondsUntilFull, new Circumstances(false, null, null));
+    }
+
+    /// A finding without figures, which changes no exit code.
+    public static Finding note(State state, Subject subject, Words words) {
+        return new Finding(state, Severity.ACTIVE, subject, words, 0, TrafficUnit.MESSAGES, null);
+    }
 
     /// The worst first.
     public enum State {
@@ -32,6 +50,10 @@ public record Finding(
         DIRECTORS_OUT,
         /// A gateway on the store gives no current figures.
         STALE,
+        /// A reload was rejected, or a token or a certificate expires soon.
+        UPKEEP,
+        /// A rate limit holds a sender back.
+        SLOWED,
         /// Nothing would show that a Director is gone, or its closes confirm syslog poorly.
         UNCHECKED,
         ALL_DELIVERED
@@ -63,6 +85,19 @@ public record Finding(
     ///
     /// @param cause without figures that change
     public record Words(String cause, String effect, String nextStep) {}
+
+    /// @param ended whether it happened in the last minute, and has stopped
+    /// @param effectOf the cause of the finding below which it is shown
+    /// @param quote the words of the subject's Director, which are untrusted text
+    public record Circumstances(
+            boolean ended,
+            @Nullable String effectOf,
+            @Nullable String quote) {}
+
+    Finding asEffectOf(Finding origin) {
+        var linked = new Circumstances(circumstances.ended, origin.words.cause, circumstances.quote);
+        return new Finding(state, severity, subject, words, rate, unit, secondsUntilFull, linked);
+    }
 
     public String text() {
         return words.cause + ": " + words.effect;

@@ -4,9 +4,10 @@ import java.util.List;
 
 /// A trouble of a listener's last minute that concerns its senders, and is not the noise of scanners. *Immutable.*
 ///
+/// @param finding in the past tense
 /// @param verb what happened to the traffic, as in `possibly lost`
 public record SenderTrouble(Trouble trouble, Finding finding, String verb) {
     public static List<SenderTrouble> of(ListenerFigures listener) {
-        return new TroubleFindings(listener, listener.clusters()).ofSenders();
+        return new TroubleFindings(listener, listener.clusters(), new Advice(List.of(), false)).ofSenders();
     }
 }

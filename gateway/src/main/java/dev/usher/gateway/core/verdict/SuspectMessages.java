@@ -2,6 +2,7 @@ package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Syslog messages with which connections to a Director keep breaking. *Immutable.*
@@ -9,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// @param device null if it is not known
 public record SuspectMessages(
         DirectorName director, @Nullable IpAddress device, boolean countsOctets) {
-    String nextStep() {
+    String nextStep(Advice advice) {
         return "Connections to " + director + " break with messages of one Device, "
                 + (countsOctets
                         ? "sent octet_counted: check that it reads this framing, and their size and format."
-                        : "sent by lf: set director_framing: octet_counted if it reads that;"
-                                + " else check their size and format.");
+                        : advice.of("sent by lf: check their size and format.", List.of(Advice.Remedy.OCTET_COUNTING)));
     }
 
     Finding.Subject namedIn(Finding.Subject subject) {

@@ -40,42 +40,69 @@ public final class TrafficVerdict {
                         || each.hasNoDirector()
                         || !each.out().isEmpty())
                 .toList();
-        for (var listener : listeners) {
-            var own = troubled.stream()
-                    .filter(each -> listener.clusters().contains(each.name()))
-                    .toList();
-            new TroubleFindings(
-                            listener,
-                            own.isEmpty()
-                                    ? listener.clusters()
-                                    : own.stream().map(ClusterFigures::name).toList())
-                    .all()
-                    .forEach(findings::add);
-            new BacklogFindings(
-                            listener,
-                            own.stream()
-                                    .filter(each -> each.hasNoDirector() && each.fallback() == null)
-                                    .toList())
-                    .all()
-                    .forEach(findings::add);
-        }
-        troubled.forEach(cluster -> findings.add(ofCluster(
-                cluster,
-                listeners.stream()
-                        .filter(each -> each.clusters().contains(cluster.name()))
-                        .toList())));
+        listeners.forEach(each -> findings.addAll(ofListener(each, troubled, settingsOf(List.of(each), settings))));
+        var outages = new LinkedHashMap<Finding, ClusterFigures>();
+        troubled.forEach(cluster -> outages.put(ofCluster(cluster, leadingTo(cluster, listeners)), cluster));
+        findings.addAll(outages.keySet());
         orphans.stream()
                 .filter(spool -> spool.messages() > 0)
-                .forEach(spool -> findings.add(BacklogFindings.ofUnusable(
-                        spool, new Finding.Subject(spool.listener(), List.of(), null, null, null), 0)));
+                .map(BacklogFindings::ofOrphan)
+                .forEach(findings::add);
         clusters.stream().filter(each -> !each.checked()).forEach(each -> findings.add(unchecked(each.name())));
-        clusters.forEach(each ->
-                each.unusualCloses().forEach((close, directors) -> findings.add(close.note(each.name(), directors))));
+        for (var cluster : clusters) {
+            cluster.unusualCloses().forEach((close, directors) -> {
+                var advice = new Advice(settingsOf(leadingTo(cluster, listeners), settings), false);
+                findings.add(close.note(cluster.name(), directors, advice));
+            });
+        }
         findings.sort(Finding.WORST_FIRST);
         if (findings.stream().noneMatch(Finding::needsAttention)) {
             findings.addFirst(allDelivered(deliveredBy(listeners)));
         }
-        return List.copyOf(findings);
+        return new CommonCauses(outages).link(findings);
+    }
+
+    private static List<Finding> ofListener(
+            ListenerFigures listener, List<ClusterFigures> troubled, List<ListenerSettings> settings) {
+        var own = troubled.stream()
+                .filter(each -> listener.clusters().contains(each.name()))
+                .toList();
+        var suspects = own.isEmpty()
+                ? listener.clusters()
+                : own.stream().map(ClusterFigures::name).toList();
+        var down = own.stream()
+                .filter(each -> each.hasNoDirector() && each.fallback() == null)
+                .toList();
+        var advice = new Advice(settings, !own.isEmpty());
+        return Stream.of(
+                        new TroubleFindings(listener, suspects, advice).all(),
+                        new BacklogFindings(listener, down, advice).all(),
+                        slowed(listener))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    private static Stream<Finding> slowed(ListenerFigures listener) {
+        var words = new Finding.Words(
+                "a rate limit slows senders to " + listener.name(),
+                "their data waits at the senders, which may drop it",
+                "usher top marks them; let them send less, or raise the limit.");
+        return listener.last(ListenerFigures.PRESENT_STEPS).stream()
+                .flatMap(step -> step.slowed().stream())
+                .limit(1)
+                .map(sender -> new Finding.Subject(listener.name(), listener.clusters(), null, sender.toString(), null))
+                .map(subject -> Finding.note(Finding.State.SLOWED, subject, words));
+    }
+
+    private static List<ListenerFigures> leadingTo(ClusterFigures cluster, List<ListenerFigures> listeners) {
+        return listeners.stream()
+                .filter(each -> each.clusters().contains(cluster.name()))
+                .toList();
+    }
+
+    private static List<ListenerSettings> settingsOf(List<ListenerFigures> listeners, List<ListenerSettings> settings) {
+        var names = listeners.stream().map(ListenerFigures::name).collect(Collectors.toSet());
+        return settings.stream().filter(each -> names.contains(each.name())).toList();
     }
 
     /// @param rates what is delivered in a second
@@ -92,17 +119,13 @@ public final class TrafficVerdict {
     }
 
     private static Finding unchecked(ClusterName cluster) {
-        return new Finding(
+        return Finding.note(
                 Finding.State.UNCHECKED,
-                Finding.Severity.ACTIVE,
                 new Finding.Subject(null, List.of(cluster), null, null, null),
                 new Finding.Words(
                         cluster + " has no health check",
                         "a dead or hung machine can go unnoticed, with any datagrams sent to it",
-                        ""),
-                0,
-                TrafficUnit.MESSAGES,
-                null);
+                        ""));
     }
 
     private static Finding ofCluster(ClusterFigures cluster, List<ListenerFigures> listeners) {

@@ -2,24 +2,19 @@ package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.verdict.ListenerFigures.Step;
 import dev.usher.gateway.core.verdict.Trouble.Occurrences;
 import dev.usher.gateway.core.verdict.TroubleWords.Nature;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Decides which losses and refusals of one listener are findings, and which are the noise of strangers.
 ///
 /// @param suspects the clusters to blame for a loss whose cluster is not known
-record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
+record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Advice advice) {
     /// A scan is over within two steps.
     private static final int SCAN_STEPS = 2;
-
-    /// Strangers that are refused in so many steps are likely to be senders.
-    private static final int PERSISTENT_STEPS = 10;
 
     /// In a large fleet some Agent always restarts during a request.
     private static final double ABANDONED_SHARE_MIN = 0.01;
@@ -29,15 +24,17 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
                 .filter(this::matters)
-                .map(this::finding);
+                .map(each -> finding(each, false));
     }
 
     List<SenderTrouble> ofSenders() {
         return listener.steps().stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
-                .filter(each -> matters(each) && concernsSenders(each))
-                .map(each -> new SenderTrouble(each, finding(each), verbs(each).getLast()))
+                .filter(each ->
+                        matters(each) && (concernsSenders(each) || course(each).isSteady()))
+                .map(each ->
+                        new SenderTrouble(each, finding(each, true), verbs(each).getLast()))
                 .toList();
     }
 
@@ -46,25 +43,26 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
 
         if (!trouble.lost() && TroubleWords.of(trouble).nature() == Nature.PLANNED
                 || trouble.code().equals(Trouble.ABANDONED)
-                        && in(listener.steps(), trouble).all()
+                        && inMinute(trouble).all()
                                 < ABANDONED_SHARE_MIN * minute.in().count()) {
             return false;
         }
         return concernsSenders(trouble)
-                || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : PERSISTENT_STEPS);
+                || course(trouble).isSteady()
+                || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : TroubleCourse.PERSISTENT_STEPS);
     }
 
-    /// False if scanners may be behind it; it is then a note at most.
+    /// False if scanners may be behind it; it is then a note at most, unless it is steady.
     private boolean concernsSenders(Trouble trouble) {
-        if (in(listener.steps(), trouble).known() > 0) {
+        if (inMinute(trouble).known() > 0) {
             return true;
         }
         var steps = stepsWith(trouble);
-        if (steps.getMax() - steps.getMin() < SCAN_STEPS) {
+        if (steps.getCount() == 0 || steps.getMax() - steps.getMin() < SCAN_STEPS) {
             return false;
         }
         var minute = ListenerFigures.flowOf(listener.steps());
-        boolean persistent = steps.getCount() >= PERSISTENT_STEPS;
+        boolean persistent = steps.getCount() >= TroubleCourse.PERSISTENT_STEPS;
         if (trouble.lost()) {
             return persistent || minute.delivered().count() == 0;
         }
@@ -76,24 +74,27 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
         return flow.in().count() <= flow.refused().count() && flow.delivered().bytes() == 0;
     }
 
-    private Finding finding(Trouble trouble) {
+    private Finding finding(Trouble trouble, boolean inRetrospect) {
         var present = listener.last(ListenerFigures.PRESENT_STEPS);
-        var minute = in(listener.steps(), trouble);
+        var minute = inMinute(trouble);
         ToLongFunction<Occurrences> counted =
-                minute.known() > 0 && !trouble.lost() ? Occurrences::known : Occurrences::all;
-        long now = counted.applyAsLong(in(present, trouble));
+                minute.known() > 0 && !trouble.lost() && !course(trouble).isSteady()
+                        ? Occurrences::known
+                        : Occurrences::all;
+        boolean ended = inRetrospect || course(trouble).hasEnded(counted);
+        long now = counted.applyAsLong(course(trouble).inLast(present.size()));
         long total = counted.applyAsLong(minute);
         double rate = now > 0
                 ? now / ListenerFigures.secondsOf(present)
                 : total / ListenerFigures.secondsOf(listener.steps());
         var suspect = listener.lastSuspect().filter(_ -> trouble.code().equals(Trouble.POSSIBLY_LOST));
-        var words = suspect.map(TroubleWords::of).orElseGet(() -> TroubleWords.of(trouble, listener));
+        var words = suspect.map(each -> TroubleWords.of(each, advice)).orElseGet(() -> TroubleWords.of(trouble));
         var verbs = verbs(trouble);
-        var effect = now > 0
-                ? "%s %s a second (%s in the last minute)"
-                        .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total))
-                : "%s %s in the last minute"
-                        .formatted(verbs.getLast(), trouble.unit().of(total));
+        var effect = ended
+                ? "%s %s in the last minute"
+                        .formatted(verbs.getLast(), trouble.unit().of(total))
+                : "%s %s a second (%s in the last minute)"
+                        .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total));
         var sender = minute.sender();
         var subject = new Finding.Subject(
                 listener.name(),
@@ -103,21 +104,26 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
                 minute.director());
         return new Finding(
                 trouble.lost() ? Finding.State.LOSING : Finding.State.REFUSING,
-                severity(trouble, words.nature(), now),
+                severity(trouble, words.nature(), now, ended),
                 suspect.map(each -> each.namedIn(subject)).orElse(subject),
-                new Finding.Words(
-                        words.cause(listener.name()),
-                        effect,
-                        (minute.director() == null ? "" : "The last one was " + minute.director() + ". ")
-                                + (now > 0 ? "" : "It may be over. If not: ")
-                                + words.nextStep()),
+                new Finding.Words(words.cause(listener.name(), ended), effect, nextStep(words, minute, ended)),
                 rate,
                 trouble.unit(),
-                null);
+                null,
+                new Finding.Circumstances(ended, null, minute.quote()));
+    }
+
+    private String nextStep(TroubleWords words, Occurrences minute, boolean ended) {
+        var director = minute.director() == null ? "" : "The last one was " + minute.director() + ". ";
+        var open = advice.of(words.nextStep(), words.remedies());
+        return (director + (ended && !open.isEmpty() ? "If it happens again: " : "") + open).strip();
     }
 
     /// In the present and in the past.
     private static List<String> verbs(Trouble trouble) {
+        if (TroubleWords.isRedirect(trouble)) {
+            return List.of("redirecting", "redirected");
+        }
         return switch (trouble.code()) {
             case Trouble.POSSIBLY_LOST -> List.of("possibly losing", "possibly lost");
             case Trouble.TRUNCATED -> List.of("cutting", "cut");
@@ -140,9 +146,14 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
         return trouble.lost() ? suspects : listener.clusters();
     }
 
-    private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount) {
+    private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount, boolean ended) {
+        var delivered = ListenerFigures.flowOf(listener.last(ListenerFigures.PRESENT_STEPS))
+                .delivered();
+        var byShare = presentCount > delivered.count() && nature != Nature.PARTIAL
+                ? Finding.Severity.ERROR
+                : Finding.Severity.WARNING;
         if (!concernsSenders(trouble)) {
-            return Finding.Severity.ACTIVE;
+            return course(trouble).isSteady() ? byShare : Finding.Severity.ACTIVE;
         }
         if (nature == Nature.PARTIAL) {
             return Finding.Severity.WARNING;
@@ -151,24 +162,21 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects) {
         if (trouble.lost() || nature == Nature.FINAL || trouble.unit() == TrafficUnit.MESSAGES) {
             return Finding.Severity.ERROR;
         }
-        var delivered = ListenerFigures.flowOf(listener.last(ListenerFigures.PRESENT_STEPS))
-                .delivered();
-        if (presentCount == 0) {
+        if (ended) {
             return delivered.count() > 0 ? Finding.Severity.ACTIVE : Finding.Severity.WARNING;
         }
-        return presentCount > delivered.count() ? Finding.Severity.ERROR : Finding.Severity.WARNING;
+        return byShare;
     }
 
     private IntSummaryStatistics stepsWith(Trouble trouble) {
-        var steps = listener.steps();
-        return IntStream.range(0, steps.size())
-                .filter(i -> steps.get(i).troubles().containsKey(trouble))
-                .summaryStatistics();
+        return course(trouble).stepsWith(Occurrences::all).summaryStatistics();
     }
 
-    private static Occurrences in(List<Step> steps, Trouble trouble) {
-        return steps.stream()
-                .map(step -> step.troubles().getOrDefault(trouble, Occurrences.NONE))
-                .reduce(Occurrences.NONE, Occurrences::plus);
+    private Occurrences inMinute(Trouble trouble) {
+        return course(trouble).inLast(ListenerFigures.STEPS);
+    }
+
+    private TroubleCourse course(Trouble trouble) {
+        return new TroubleCourse(trouble, listener.steps());
     }
 }

@@ -2,13 +2,17 @@ package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.verdict.Advice.Remedy;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// What a [Trouble] means, and what to do about it. *Immutable.*
 ///
-/// @param template the cause, with `%s` for the listener
-public record TroubleWords(Nature nature, String template, String nextStep) {
-    static final String BRING_BACK = "Bring a Director back; usher get directors says why each is out.";
+/// @param template the cause, with `%s` for the listener and each verb as `{present|past}`
+/// @param remedies follow `nextStep` where they are still open
+public record TroubleWords(Nature nature, String template, String nextStep, List<Remedy> remedies) {
+    private static final Pattern VERB = Pattern.compile("\\{([^|]*)\\|([^}]*)}");
     static final String CHECK_LOAD = "Check the load of the Directors, and of what they write to.";
     private static final String READ_LOGS = "Read the logs of the Directors.";
 
@@ -25,23 +29,22 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
         PLANNED
     }
 
-    String cause(ListenerName listener) {
-        return template.replace("%s", listener.value());
+    private TroubleWords(Nature nature, String template, String nextStep, Remedy... remedies) {
+        this(nature, template, nextStep, List.of(remedies));
     }
 
-    /// With the advice that fits `listener`.
-    static TroubleWords of(Trouble trouble, ListenerFigures listener) {
-        var words = of(trouble);
-        return trouble.code().equals(Trouble.GIVEN_UP) && listener.spool() != null
-                ? new TroubleWords(
-                        words.nature,
-                        words.template,
-                        "Bring a Director back, and check the spool's limits with usher spool status.")
-                : words;
+    String cause(ListenerName listener, boolean ended) {
+        return VERB.matcher(template).replaceAll(ended ? "$2" : "$1").replace("%s", listener.value());
     }
 
-    static TroubleWords of(SuspectMessages suspect) {
-        return new TroubleWords(Nature.FINAL, "a Director of %s does not take some messages", suspect.nextStep());
+    /// Whether a Director has answered 3xx.
+    static boolean isRedirect(Trouble trouble) {
+        return trouble.code().startsWith(Trouble.STATUS + "3");
+    }
+
+    static TroubleWords of(SuspectMessages suspect, Advice advice) {
+        return new TroubleWords(
+                Nature.FINAL, "a Director of %s {does not|did not} take some messages", suspect.nextStep(advice));
     }
 
     static TroubleWords of(Trouble trouble) {
@@ -49,53 +52,64 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
         if (code.startsWith(Trouble.STATUS)) {
             return new TroubleWords(
                     trouble.lost() ? Nature.FINAL : Nature.UNAVAILABLE,
-                    "Directors of %s answer " + code.substring(Trouble.STATUS.length()),
+                    "Directors of %s {answer|answered} " + code.substring(Trouble.STATUS.length()),
                     trouble.lost()
                             ? "Read the logs of the Directors. Most Agents do not repeat such a request."
-                            : READ_LOGS);
+                            : isRedirect(trouble)
+                                    ? "Senders that do not follow a redirect lose their data."
+                                            + " Check the service's port, TLS and path."
+                                    : READ_LOGS);
         }
         return switch (code) {
             case Trouble.RECEIVE_BUFFER ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "the receive buffer of %s overflows",
+                        "the receive buffer of %s {overflows|overflowed}",
                         "Raise receive_buffer and net.core.rmem_max, or find a flood with usher top.");
             case Trouble.POSSIBLY_LOST ->
                 new TroubleWords(
                         Nature.FINAL,
                         "a Director of %s failed before it had surely read everything",
-                        "Read the logs of the gateway and the Directors. Syslog is safest by TCP, with resend on.");
+                        "Read the logs of the gateway and the Directors.",
+                        Remedy.TCP_TO_DIRECTORS,
+                        Remedy.RESEND);
             case Trouble.GIVEN_UP ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "messages of %s have found no Director or spool in time",
-                        "Bring a Director back, and give the listener a spool with room.");
+                        "messages of %s {have found|found} no Director or spool in time",
+                        "",
+                        Remedy.BRING_BACK,
+                        Remedy.SPOOL,
+                        Remedy.SPOOL_ROOM);
             case Trouble.TRUNCATED ->
                 new TroubleWords(
                         Nature.PARTIAL,
-                        "messages to %s are too long or break off",
+                        "messages to %s {are|were} too long or {break|broke} off",
                         "Raise messages.max_size; the gateway's log names the sender.");
             case Trouble.COPY_DROPPED ->
                 new TroubleWords(
                         Nature.PARTIAL,
-                        "the copy_to of %s does not keep up",
+                        "the copy_to of %s {does not|did not} keep up",
                         "Check its Directors. The first target is not affected.");
             case Trouble.ABANDONED ->
-                new TroubleWords(Nature.TEMPORARY, "senders to %s give up before a Director answers", CHECK_LOAD);
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "senders to %s {give|gave} up before a Director {answers|answered}",
+                        CHECK_LOAD);
             case Trouble.SPANS_REJECTED ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "Directors of %s reject a part of the spans",
+                        "Directors of %s {reject|rejected} a part of the spans",
                         "The access log names the Director and its answer. Senders do not repeat those spans.");
             case Trouble.NOT_SPLIT ->
                 new TroubleWords(
                         Nature.PARTIAL,
-                        "unreadable trace exports to %s go whole to one Director",
+                        "unreadable trace exports to %s {go|went} whole to one Director",
                         "Their traces may reach two Directors. The access log says what the senders must change.");
             case Trouble.NO_MEMORY ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "the gateway is short of memory for %s",
+                        "the gateway {is|was} short of memory for %s",
                         "Give it more memory, or see with usher get listeners what waits for Directors.");
             default -> of(RejectionCause.valueOf(code.toUpperCase(Locale.ROOT)));
         };
@@ -106,135 +120,144 @@ public record TroubleWords(Nature nature, String template, String nextStep) {
             case ACL_DENIED ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s are not on the allow-list",
+                        "senders to %s {are|were} not on the allow-list",
                         "Add their addresses to access.restriction.sources of the cluster.");
             case TOKEN_MISSING ->
                 new TroubleWords(
-                        Nature.FINAL,
-                        "senders to %s have no token",
-                        "Give them a token, or set token: not_required for Devices.");
+                        Nature.FINAL, "senders to %s {have|had} no token", "Give them a token.", Remedy.WAIVE_TOKENS);
             case TOKEN_UNKNOWN ->
                 new TroubleWords(
-                        Nature.FINAL, "senders to %s have an unknown token", "Give them a token of this cluster.");
+                        Nature.FINAL,
+                        "senders to %s {have|had} an unknown token",
+                        "Give them a token of this cluster.");
             case TOKEN_EXPIRED ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s have an expired token",
+                        "senders to %s {have|had} an expired token",
                         "Give them a new token; usher top --by token names the old one.");
             case TOKEN_REVOKED ->
                 new TroubleWords(
-                        Nature.FINAL, "senders to %s have a revoked token", "Give them a new token, or stop them.");
+                        Nature.FINAL,
+                        "senders to %s {have|had} a revoked token",
+                        "Give them a new token, or stop them.");
             case TOKEN_SCOPE ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s use a token outside its scope",
+                        "senders to %s {use|used} a token outside its scope",
                         "Check listeners and sources of the token.");
             case TOKEN_ATTRIBUTE_MISSING ->
                 new TroubleWords(
-                        Nature.FINAL, "tokens at %s lack an attribute", "Add the attribute that usher explain names.");
+                        Nature.FINAL,
+                        "tokens at %s {lack|lacked} an attribute",
+                        "Add the attribute that usher explain names.");
             case NO_ROUTE ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "no route of %s matches",
+                        "no route of %s {matches|matched}",
                         "Correct the address at the senders, or add a route unless the request is a query.");
             case BAD_REQUEST, UNSUPPORTED_CODING ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s do not speak its protocol",
+                        "senders to %s {do not|did not} speak its protocol",
                         "Compare their port, protocol and framing with the listener.");
             case EXPORT_MALFORMED, EXPORT_UNSUPPORTED ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "trace exports to %s cannot be read",
+                        "trace exports to %s {cannot|could not} be read",
                         "usher explain --refused says why. Check the senders' protocol and compression.");
             case EXPORT_TOO_LARGE ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "trace exports to %s are too large",
+                        "trace exports to %s {are|were} too large",
                         "Send smaller batches, or raise the limit that usher explain --refused names.");
             case PLAIN_HTTP_ON_TLS ->
-                new TroubleWords(Nature.FINAL, "senders to %s do not use TLS", "Change their address to https://.");
+                new TroubleWords(
+                        Nature.FINAL, "senders to %s {do not|did not} use TLS", "Change their address to https://.");
             case BODY_TOO_LARGE, HEADER_TOO_LARGE ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s exceed a size limit",
+                        "senders to %s {exceed|exceeded} a size limit",
                         "Let them send less at once, or raise the listener's limits.");
             case TLS_HANDSHAKE_FAILED, CLIENT_CERTIFICATE_INVALID ->
                 new TroubleWords(
-                        Nature.TEMPORARY, "TLS with senders to %s fails", "Check the certificates of both sides.");
+                        Nature.TEMPORARY,
+                        "TLS with senders to %s {fails|failed}",
+                        "Check the certificates of both sides.");
             case HEADER_TIMEOUT, SLOW_CLIENT ->
                 new TroubleWords(
                         Nature.TEMPORARY,
-                        "senders to %s stall",
+                        "senders to %s {stall|stalled}",
                         "Check their network, or raise the listener's timeouts.");
             case CONNECTION_LIMIT ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "%s has reached its limit of connections",
+                        "%s {has reached|reached} its limit of connections",
                         "Raise limits.connections or limits.sessions, and ulimit -n.");
             case SOURCE_LIMIT ->
                 new TroubleWords(
                         Nature.TEMPORARY,
-                        "an address has too many connections to %s",
+                        "an address {has|had} too many connections to %s",
                         "Find the leak, or raise the listener's limit for one source.");
             case RATE_LIMITED ->
                 new TroubleWords(
                         Nature.TEMPORARY,
-                        "senders to %s exceed a rate limit",
+                        "senders to %s {exceed|exceeded} a rate limit",
                         "Find them with usher top; slow them down, or raise the limit.");
-            case NO_HEALTHY_DIRECTOR -> new TroubleWords(Nature.UNAVAILABLE, "no Director left for %s", BRING_BACK);
+            case NO_HEALTHY_DIRECTOR ->
+                new TroubleWords(Nature.UNAVAILABLE, "no Director left for %s", "", Remedy.BRING_BACK);
             case DIRECTOR_CONNECT_FAILED ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "Directors of %s cannot be reached",
+                        "Directors of %s {cannot|could not} be reached",
                         "Check their addresses and ports with usher get directors.");
             case DIRECTOR_TLS_FAILED ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "TLS with Directors of %s fails",
+                        "TLS with Directors of %s {fails|failed}",
                         "Compare the service's tls with their certificates.");
             case DIRECTOR_WITHOUT_HTTP2 ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "Directors of %s do not speak HTTP/2",
+                        "Directors of %s {do not|did not} speak HTTP/2",
                         "Route gRPC to their port for gRPC.");
-            case DIRECTOR_RESET -> new TroubleWords(Nature.UNAVAILABLE, "Directors of %s break connections", READ_LOGS);
+            case DIRECTOR_RESET ->
+                new TroubleWords(Nature.UNAVAILABLE, "Directors of %s {break|broke} connections", READ_LOGS);
             case DIRECTOR_TIMEOUT ->
-                new TroubleWords(Nature.UNAVAILABLE, "Directors of %s do not answer in time", CHECK_LOAD);
+                new TroubleWords(Nature.UNAVAILABLE, "Directors of %s {do not|did not} answer in time", CHECK_LOAD);
             case CLUSTER_DISABLED ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "a cluster of %s is disabled",
+                        "a cluster of %s {is|was} disabled",
                         "Enable the cluster, or route its traffic elsewhere.");
             case UNKNOWN_CLUSTER ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "a route of %s names no existing cluster",
+                        "a route of %s {names|named} no existing cluster",
                         "Create the cluster, or correct the route.");
             case OVERLOADED ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "the gateway or the Directors of %s are overloaded",
+                        "the gateway or the Directors of %s {are|were} overloaded",
                         "Look for a flood with usher top, or add capacity.");
             case NOT_READY ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "the gateway is not ready for %s",
+                        "the gateway {is|was} not ready for %s",
                         "See what usher get status says is missing.");
             case LOOP_DETECTED ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "requests to %s go round a loop",
+                        "requests to %s {go|went} round a loop",
                         "Correct the Director, fallback or copy that leads back.");
             case INTERNAL_ERROR ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
-                        "the gateway has met a bug at %s",
+                        "the gateway {has met|met} a bug at %s",
                         "Report the stack trace in the gateway's log.");
             case DIRECTOR_DRAINED, REBALANCED, ROUTE_CHANGED, SHUTTING_DOWN, IDLE_TIMEOUT, LISTENER_CHANGED ->
                 new TroubleWords(
                         Nature.PLANNED,
-                        "a drain, a reload or a timeout has ended traffic of %s",
+                        "a drain, a reload or a timeout {has ended|ended} traffic of %s",
                         "Allow more time for drains and stops.");
         };
     }

@@ -18,7 +18,7 @@ public enum UnusualClose {
     NEVER(
             "are never closed",
             "nothing shows that messages were read",
-            "Use a collector that closes a connection at the end of its input, and remove resend: off."),
+            "Use a collector that closes a connection at the end of its input."),
     LATE(
             "take over 0.1 s to close",
             "a busy Device waits that long at each confirmation",
@@ -37,20 +37,17 @@ public enum UnusualClose {
     }
 
     /// @param directors at least one
-    Finding note(ClusterName cluster, List<DirectorName> directors) {
+    Finding note(ClusterName cluster, List<DirectorName> directors, Advice advice) {
         var names = directors.stream()
                 .map(DirectorName::value)
                 .sorted()
                 .limit(NAMES_MAX)
                 .collect(Collectors.joining(", "));
         var more = directors.size() > NAMES_MAX ? " and " + (directors.size() - NAMES_MAX) + " more" : "";
-        return new Finding(
+        var nextStep = advice.of(remedy, this == NEVER ? List.of(Advice.Remedy.RESEND) : List.of());
+        return Finding.note(
                 Finding.State.UNCHECKED,
-                Finding.Severity.ACTIVE,
                 new Finding.Subject(null, List.of(cluster), null, null, directors.getFirst()),
-                new Finding.Words("syslog connections to " + names + more + " " + behaviour, effect, remedy),
-                0,
-                TrafficUnit.MESSAGES,
-                null);
+                new Finding.Words("syslog connections to " + names + more + " " + behaviour, effect, nextStep));
     }
 }

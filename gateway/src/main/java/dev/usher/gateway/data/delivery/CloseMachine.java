@@ -442,9 +442,10 @@ final class CloseMachine {
                 String.format(
                         Locale.ROOT,
                         "it closed an empty connection after %.1f s (expected: that it stays open; either"
-                                + " it is a proxy whose collector is down, or a collector whose idle timeout belongs in"
+                                + " it is a proxy whose collector is down, or a collector whose idle timeout %s"
                                 + " messages.director_idle_timeout)",
-                        ageNanos / 1e9),
+                        ageNanos / 1e9,
+                        policy.idleTimeout == null ? "belongs in" : "is shorter than"),
                 now);
     }
 

@@ -3,7 +3,10 @@ package dev.usher.gateway.data.overview;
 import dev.usher.gateway.core.verdict.Finding;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -15,7 +18,7 @@ final class VerdictLog {
 
     private final BiConsumer<Level, String> log;
     private Set<String> loggedCauses = Set.of();
-    private List<Finding> loggedCloses = List.of();
+    private Set<String> loggedNotes = Set.of();
     private long loggedNanos;
 
     VerdictLog(BiConsumer<Level, String> log) {
@@ -23,36 +26,69 @@ final class VerdictLog {
     }
 
     void onVerdict(List<Finding> findings, long nowNanos) {
-        logNewUnusualCloses(findings);
-        var bad = findings.stream().filter(Finding::needsAttention).toList();
-        var causes = bad.stream()
-                .map(each -> each.state() + " " + each.words().cause())
-                .collect(Collectors.toSet());
+        logNewNotes(findings);
+        var bad = findings.stream()
+                .filter(Finding::needsAttention)
+                .sorted(Comparator.comparing(each -> each.circumstances().ended()))
+                .toList();
+        var causes = bad.stream().map(VerdictLog::identity).collect(Collectors.toSet());
         if (causes.equals(loggedCauses) && (bad.isEmpty() || nowNanos - loggedNanos < REPEAT_NANOS)) {
             return;
         }
         loggedCauses = causes;
         loggedNanos = nowNanos;
-        var shown = bad.isEmpty() ? findings : bad;
+        var shown = (bad.isEmpty() ? findings : bad)
+                .stream()
+                        .collect(Collectors.groupingBy(
+                                each -> Objects.requireNonNullElse(
+                                        each.circumstances().effectOf(),
+                                        each.words().cause()),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                        .values();
         var more = shown.size() > FINDINGS_MAX ? "; and " + (shown.size() - FINDINGS_MAX) + " more" : "";
         log.accept(
                 bad.isEmpty() ? Level.INFO : Level.WARNING,
                 shown.stream()
                         .limit(FINDINGS_MAX)
-                        .map(Finding::text)
+                        .map(VerdictLog::withEffects)
                         .collect(Collectors.joining("; ", "status: ", more)));
     }
 
-    private void logNewUnusualCloses(List<Finding> findings) {
-        var closes = findings.stream()
-                .filter(each -> each.state() == Finding.State.UNCHECKED
-                        && each.subject().director() != null)
+    /// The same in the present and in the past, so that a trouble which comes and goes does not fill the log.
+    private static String identity(Finding finding) {
+        var subject = finding.subject();
+        return finding.state() + " "
+                + (subject.code() == null ? finding.words().cause() : subject.code() + " " + subject.listener());
+    }
+
+    private static String withEffects(List<Finding> group) {
+        return group.stream()
+                .sorted(Comparator.comparing(each -> each.circumstances().effectOf() != null))
+                .limit(1 + FINDINGS_MAX)
+                .map(VerdictLog::quoted)
+                .collect(Collectors.joining(" - "));
+    }
+
+    private static String quoted(Finding finding) {
+        var quote = finding.circumstances().quote();
+        return quote == null
+                ? finding.text()
+                : finding.text() + ", and " + finding.subject().director() + " said: \"" + quote + "\"";
+    }
+
+    private void logNewNotes(List<Finding> findings) {
+        var notes = findings.stream()
+                .filter(each -> each.state() == Finding.State.UPKEEP
+                        || each.state() == Finding.State.SLOWED
+                        || each.state() == Finding.State.UNCHECKED
+                                && each.subject().director() != null)
                 .toList();
-        closes.stream()
-                .filter(each -> !loggedCloses.contains(each))
+        notes.stream()
+                .filter(each -> !loggedNotes.contains(each.words().cause()))
                 .forEach(each -> log.accept(
                         Level.INFO,
                         "status: " + each.text() + ". " + each.words().nextStep()));
-        loggedCloses = closes;
+        loggedNotes = notes.stream().map(each -> each.words().cause()).collect(Collectors.toSet());
     }
 }

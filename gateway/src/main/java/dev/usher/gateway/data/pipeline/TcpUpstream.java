@@ -165,11 +165,12 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public void onDirectorStalled(EndpointHealth endpoint) {
+        var syslog = listener.settings().protocol().syslog();
+        var remedy = syslog != null && syslog.resend() ? "; if it never closes, set resend: off" : "";
         listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
-                        + "(expected: that it reads them and closes the connection; if it never closes, set "
-                        + "resend: off){3}",
+                        + "(expected: that it reads them and closes the connection" + remedy + "){3}",
                 listener.name,
                 endpoint.director(),
                 sender(),

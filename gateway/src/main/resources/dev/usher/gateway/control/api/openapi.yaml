@@ -68,7 +68,7 @@ paths:
   /senders:
     get:
       operationId: listSenders
-      summary: The senders with the highest present rates, and those that have gone silent
+      summary: The senders with the highest present rates, and those that have paused
       description: Tokens and tenants need CLUSTER_READ too. A rate is too low by at most 0.3 % of its listener's total. Each gateway reports the first 50 of a listener by each figure.
       tags: [Gateway]
       x-permissions: [DEVICE_READ]
@@ -2507,7 +2507,7 @@ components:
         state: {$ref: "#/components/schemas/FindingState"}
         severity: {$ref: "#/components/schemas/FindingSeverity"}
         text: {type: string}
-    FindingState: {enum: [losing, refusing, holding, spooling, on_fallback, directors_out, stale, unchecked, all_delivered]}
+    FindingState: {enum: [losing, refusing, holding, spooling, on_fallback, directors_out, stale, upkeep, slowed, unchecked, all_delivered]}
     FindingSeverity: {enum: [error, warning, active, ok], description: "`active`: intended, over, or mending itself"}
     TrafficUnit: {enum: [requests, messages, connections]}
     Overview:
@@ -2516,14 +2516,14 @@ components:
       properties:
         state: {$ref: "#/components/schemas/FindingState"}
         severity: {$ref: "#/components/schemas/FindingSeverity"}
-        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}, description: "The worst first; 1 to 100"}
+        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}, description: "1 to 100: those that go on, those that have ended, then notes. `state` and `severity` are those of the worst"}
         listeners: {type: array, items: {$ref: "#/components/schemas/OverviewListener"}}
         gateways: {type: array, items: {type: string}, description: "Those whose figures are included"}
         stale_gateways: {type: array, items: {type: string}}
         store_unavailable: {type: boolean, description: "Then only this gateway is included"}
     Finding:
       type: object
-      required: [state, severity, text, cause, effect, next_step, rate, unit, seconds_until_full, listener, clusters, code, sender, director, gateways]
+      required: [state, severity, text, cause, effect, next_step, rate, unit, seconds_until_full, listener, clusters, code, sender, director, ended, effect_of, quote, gateways]
       properties:
         state: {$ref: "#/components/schemas/FindingState"}
         severity: {$ref: "#/components/schemas/FindingSeverity"}
@@ -2536,9 +2536,12 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, not_split or abandoned"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, not_split or abandoned; for upkeep reload_rejected, token_expiring or certificate_expiring"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
+        ended: {type: boolean, description: "It happened in the last minute, and has stopped"}
+        effect_of: {type: [string, "null"], description: "The `cause` of the finding that explains this one"}
+        quote: {type: [string, "null"], description: "Up to 200 characters of an answer of `director`; untrusted text"}
         gateways: {type: array, items: {type: string}, description: "Those that find it; the figures of a problem are those of the first"}
     OverviewListener:
       type: object
@@ -2547,7 +2550,7 @@ components:
         name: {type: string}
         unit: {$ref: "#/components/schemas/TrafficUnit"}
         per_second: {$ref: "#/components/schemas/ListenerFlow"}
-        waiting: {type: integer, description: "In memory now"}
+        waiting: {type: integer, description: "Held up in memory now; 0 while messages only await the next confirmation"}
         spooled: {type: integer, description: "On disk now"}
         history: {$ref: "#/components/schemas/ListenerHistory"}
     ListenerFlow:
@@ -2602,7 +2605,7 @@ components:
         store_unavailable: {type: boolean, description: "Then only this gateway is included"}
     SenderRate:
       type: object
-      required: [by, name, listener, unit, count, bytes, refused, cause, device]
+      required: [by, name, listener, unit, count, bytes, refused, lost, slowed, cause, device]
       properties:
         by: {enum: [address, token, tenant]}
         name: {type: string}
@@ -2610,7 +2613,9 @@ components:
         unit: {$ref: "#/components/schemas/TrafficUnit"}
         count: {type: number, description: "For one second, with what is refused"}
         bytes: {type: number}
-        refused: {type: number, description: "Or lost"}
+        refused: {type: number, description: "Includes `lost`"}
+        lost: {type: number, description: "What nobody will send again"}
+        slowed: {type: boolean, description: "Whether a rate limit holds it back"}
         cause: {type: [string, "null"], description: "As the code of a finding"}
         device: {type: [string, "null"], description: "The registered Device with this address"}
     SilentSender:
@@ -2753,7 +2758,7 @@ components:
       properties:
         name: {type: string, description: Only in directors}
         requests: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams that began"}
-        failures: {$ref: "#/components/schemas/TrafficValues", description: "Those that ended with an error of gateway or Director, whenever they began"}
+        failures: {$ref: "#/components/schemas/TrafficValues", description: "Those that ended with an error of gateway or Director, whenever they began; for a Director, each attempt counts"}
         latency_p50_ms: {$ref: "#/components/schemas/TrafficValues", description: "How long a Director took from a complete request to the start of its response, within 7 %; null without responses"}
         latency_p99_ms: {$ref: "#/components/schemas/TrafficValues", description: "The 99th percentile of the same"}
         connections: {$ref: "#/components/schemas/TrafficValues", description: "Connections to Directors at the end of the step"}
@@ -2787,7 +2792,7 @@ components:
             properties:
               name: {type: string}
               requests_per_second: {type: [number, "null"], description: In the last step; null if not measured}
-              failures: {type: integer, description: In 15 minutes}
+              failures: {type: integer, description: "In 15 minutes; for a Director, each attempt counts"}
               trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "Requests a second for each 30 s, oldest first; null if not measured"}
               messages_per_second: {type: [number, "null"], description: In the last step; null if not measured}
               message_trend: {type: array, minItems: 30, maxItems: 30, items: {type: [number, "null"]}, description: "As trend, for messages"}

@@ -74,8 +74,8 @@ class AdminCommandsIT {
 
         var deadline = Instant.ofEpochMilli(time.epochMillis() + 90_000).toString();
         assertThat(out)
-                .hasToString("director-1 is draining: 3 requests in flight, cut at " + deadline.substring(11, 19) + "."
-                        + NOTE);
+                .hasToString("director-1 is draining: 3 requests or connections open, cut at "
+                        + deadline.substring(11, 19) + "." + NOTE);
     }
 
     @Test
@@ -114,7 +114,7 @@ class AdminCommandsIT {
 
         assertThat(err.toString()).contains("Other gateways", "--context");
         assertThat(out.toString())
-                .startsWith("director-1 is draining: 2 requests in flight")
+                .startsWith("director-1 is draining: 2 requests or connections open")
                 .endsWith("""
                 director-1 is drained: nothing in flight at this gateway.
                 """);
@@ -133,8 +133,8 @@ class AdminCommandsIT {
 
         assertThat(usher("drain", "director-1", "--wait", "--timeout", "1s")).isOne();
 
-        assertThat(err).hasToString("director-1 still has requests in flight, after its deadline.\n");
-        assertThat(out.toString()).startsWith("director-1 is draining: 1 request in flight");
+        assertThat(err).hasToString("director-1 still has requests or connections open, after its deadline.\n");
+        assertThat(out.toString()).startsWith("director-1 is draining: 1 request or connection open");
     }
 
     @Test
@@ -201,7 +201,7 @@ class AdminCommandsIT {
         assertThat(usher("get", "directors")).isZero();
 
         assertThat(out.toString().replaceAll("  +", "|")).isEqualTo("""
-                NAME|CLUSTER|STATE|WEIGHT|IN FLIGHT|VERSION|SIDECAR|ADDRESS|REQ/S|FAILED 15M|REASON
+                NAME|CLUSTER|STATE|WEIGHT|IN FLIGHT|VERSION|SIDECAR|ADDRESS|REQ/S|FAILED ATTEMPTS 15M|REASON
                 director-1|eu-west|healthy|100|0|-|not_connected|127.0.0.1|-|0
                 director-2|eu-west|drained|100|0|-|not_connected|127.0.0.1|-|0|Gets no traffic until the drain ends.
                 director-3|eu-west|healthy|100|0|-|not_connected|127.0.0.1|-|0

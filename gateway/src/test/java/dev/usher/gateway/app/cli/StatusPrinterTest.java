@@ -9,7 +9,9 @@ import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.report.OverviewSum;
 import dev.usher.gateway.control.report.SenderSum;
 import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.status.TrafficHistory;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.SampleFigures;
@@ -20,6 +22,7 @@ import dev.usher.gateway.testkit.FixedOverview;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +40,77 @@ class StatusPrinterTest {
                 .toList();
         overview.top = List.of(new SenderRate(
                 SenderRate.By.ADDRESS, "\u202e\r", sample.name(), sample.unit(), 1, 1, 0, null, 0, false));
+
+        var text = status(overview);
+
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(20);
+        assertThat(text).startsWith(listeners == 0 ? "ALL DELIVERED" : "LOSING").matches("[ -~\n]*");
+    }
+
+    @Test
+    void anOutageIsOneFindingWithItsEffectsBelowIt() {
+        var overview = new FixedOverview();
+        overview.clusters = List.of(SampleFigures.DOWN);
+        overview.listeners = List.of(new SampleFigures()
+                .fails(lost(Trouble.POSSIBLY_LOST), true, 0, 1)
+                .fails(lost(Trouble.GIVEN_UP), true, 0, 4)
+                .spools(SpoolBacklog.State.FULL, 1_000_000, 0)
+                .build());
+
+        var lines = status(overview).lines().takeWhile(line -> !line.isEmpty()).toList();
+
+        assertThat(lines.getFirst()).startsWith("LOSING  1 of 1 Directors of logs is out");
+        assertThat(lines.subList(1, lines.size())).allMatch(line -> line.startsWith("  "));
+        assertThat(String.join("", lines)).containsSubsequence("losing", "is full", "possibly lost", "Check a");
+    }
+
+    @Test
+    void whatHasEndedHidesNothingThatGoesOn() {
+        var figures = new SampleFigures();
+        IntStream.range(400, 420).forEach(status -> figures.fails(lost(Trouble.STATUS + status), true, 0, 1));
+        var overview = new FixedOverview();
+        overview.listeners =
+                List.of(figures.delivers(40, 3).holds(1, 0.1).holds(2, 0.2).build());
+
+        assertThat(status(overview))
+                .startsWith("HOLDING")
+                .contains("LOST  Directors of syslog answered")
+                .doesNotContain("LOSING");
+    }
+
+    @Test
+    void aDirectorIsQuotedAsText() {
+        var answers = new Trouble.Occurrences(40, 40, null, new DirectorName("a"), Map.of(), "100%s {too|old}\n");
+        var overview = new FixedOverview();
+        overview.listeners = List.of(
+                new SampleFigures().fails(lost("status_400"), answers, 0, 1).build());
+
+        assertThat(status(overview)).contains("a said: \"100%s {too|old}\\u000a\"");
+    }
+
+    @Test
+    void aSlowedSenderIsMarked() {
+        var overview = new FixedOverview();
+        overview.top = List.of(new SenderRate(
+                SenderRate.By.ADDRESS,
+                "10.0.0.1",
+                SampleFigures.LISTENER,
+                TrafficUnit.MESSAGES,
+                50,
+                1,
+                0,
+                null,
+                0,
+                true));
+
+        assertThat(status(overview)).contains("10.0.0.1 (50/s to syslog, slowed)");
+    }
+
+    private static Trouble lost(String code) {
+        return new Trouble(true, code, TrafficUnit.MESSAGES, null);
+    }
+
+    private static String status(FixedOverview overview) {
         var estate = EstateOverviews.alone(
                 new LocalGateway(
                         GatewayInstance.parse("edge"),
@@ -48,11 +122,8 @@ class StatusPrinterTest {
                 false);
         var senders = SenderSum.of(estate, new SenderSum.Query("address", "count", null, 3), Map.of());
 
-        var text = StatusPrinter.format(
+        return StatusPrinter.format(
                 RecordEncoder.encode(OverviewSum.of(estate, null, true)).put("senders", RecordEncoder.encode(senders)),
                 0);
-
-        assertThat(text.lines()).hasSizeLessThanOrEqualTo(20);
-        assertThat(text).startsWith(listeners == 0 ? "ALL DELIVERED" : "LOSING").matches("[ -~\n]*");
     }
 }

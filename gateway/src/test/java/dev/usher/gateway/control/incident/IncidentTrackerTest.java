@@ -33,7 +33,7 @@ class IncidentTrackerTest {
         assertThat(incident.endedEpochMillis()).isEqualTo(start + 82_000);
         assertThat(new IncidentSummary(time.epochMillis(), true).of(process.incidents()))
                 .isEqualTo(
-                        "lost 1,600 messages, all from 0.0.0.7, until 2 min ago (the receive buffer of syslog overflows)");
+                        "lost 1,600 messages, all from 0.0.0.7, until 2 min ago (the receive buffer of syslog overflowed)");
         assertThat(process.log.read().coverage())
                 .isEqualTo(new IncidentLog.Coverage(IncidentLog.Place.MEMORY, start, false, false));
     }

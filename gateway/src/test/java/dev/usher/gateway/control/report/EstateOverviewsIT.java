@@ -82,6 +82,24 @@ class EstateOverviewsIT {
 
         writer.stop();
         assertThat(sum(true).state()).isEqualTo("losing");
+        assertThat(sum(true).findings().getFirst().finding().text()).contains("overflowed: lost 40");
+    }
+
+    @Test
+    void whatGoesOnAtAnotherGatewayComesFirstAndTheWorstSetsTheState() {
+        here.listeners = List.of(
+                new SampleFigures().fails(LOSS, true, 0, 1).delivers(40, 3).build());
+        there.listeners = List.of(new SampleFigures().holds(1, 0.1).build());
+        there.clusters = List.of(SampleFigures.DOWN);
+        writer.writeIfDue().join();
+
+        var sum = sum(true);
+
+        assertThat(sum.findings())
+                .map(each -> each.finding().state() + ": "
+                        + each.finding().circumstances().effectOf())
+                .containsExactly("holding: 1 of 1 Directors of logs is out", "directors_out: null", "losing: null");
+        assertThat(List.of(sum.state(), sum.severity())).containsExactly("losing", "error");
     }
 
     @Test

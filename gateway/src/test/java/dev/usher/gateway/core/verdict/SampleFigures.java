@@ -1,8 +1,12 @@
 package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DirectorRotationStatus;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerFlow.Amount;
 import java.util.ArrayList;
@@ -16,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class SampleFigures {
     public static final ListenerName LISTENER = new ListenerName("syslog");
     static final ClusterName CLUSTER = new ClusterName("logs");
+
+    public static final ClusterFigures UP = cluster(null, director("a", null));
+    public static final ClusterFigures DOWN = cluster(null, director("a", ExclusionReason.UNHEALTHY));
 
     private final List<ListenerFigures.Step> steps = new ArrayList<>();
     private @Nullable SpoolBacklog spool;
@@ -34,7 +41,11 @@ public final class SampleFigures {
 
     /// In each step 40 fail.
     public SampleFigures fails(Trouble trouble, boolean known, int delivered, int times) {
-        var troubles = Map.of(trouble, new Trouble.Occurrences(40, known ? 40 : 0, IpAddress.v4(7)));
+        return fails(trouble, new Trouble.Occurrences(40, known ? 40 : 0, IpAddress.v4(7)), delivered, times);
+    }
+
+    public SampleFigures fails(Trouble trouble, Trouble.Occurrences occurrences, int delivered, int times) {
+        var troubles = Map.of(trouble, occurrences);
         steps.addAll(Collections.nCopies(
                 times,
                 new ListenerFigures.Step(
@@ -48,6 +59,21 @@ public final class SampleFigures {
                         null,
                         null,
                         Set.of())));
+        return this;
+    }
+
+    /// A stranger is refused once without having sent data, beside traffic that is delivered.
+    SampleFigures knocks(String code, int address) {
+        var troubles = Map.of(
+                new Trouble(false, code, TrafficUnit.CONNECTIONS, null),
+                new Trouble.Occurrences(1, 0, IpAddress.v4(address)));
+        steps.add(new ListenerFigures.Step(2, flow(40, 40, 0), troubles, Map.of(), 0, 0, 0, null, null, Set.of()));
+        return this;
+    }
+
+    public SampleFigures slows(IpAddress sender) {
+        steps.add(
+                new ListenerFigures.Step(2, flow(40, 40, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of(sender)));
         return this;
     }
 
@@ -77,5 +103,23 @@ public final class SampleFigures {
                 ListenerFigures.flowOf(steps).delivered().count() > 0,
                 steps.subList(Math.max(0, steps.size() - ListenerFigures.STEPS), steps.size()),
                 spool);
+    }
+
+    static ClusterFigures cluster(@Nullable String fallback, DirectorStatus... directors) {
+        return new ClusterFigures(CLUSTER, List.of(directors), fallback, true, Map.of());
+    }
+
+    static DirectorStatus director(String name, @Nullable ExclusionReason reason) {
+        return new DirectorStatus(
+                CLUSTER,
+                new DirectorName(name),
+                reason == null || reason == ExclusionReason.DRAINING,
+                reason == ExclusionReason.EJECTED ? "ejected" : "",
+                "reason of " + name,
+                0,
+                0,
+                0,
+                0,
+                new DirectorRotationStatus(reason == null ? 100 : 0, reason, "", null));
     }
 }

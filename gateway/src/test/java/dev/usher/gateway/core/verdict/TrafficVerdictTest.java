@@ -1,19 +1,24 @@
 package dev.usher.gateway.core.verdict;
 
+import static dev.usher.gateway.core.verdict.SampleFigures.DOWN;
+import static dev.usher.gateway.core.verdict.SampleFigures.UP;
+import static dev.usher.gateway.core.verdict.SampleFigures.cluster;
+import static dev.usher.gateway.core.verdict.SampleFigures.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.core.status.DirectorRotationStatus;
-import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding.Severity;
 import dev.usher.gateway.core.verdict.Finding.State;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrafficVerdictTest {
     private static final Trouble DENIED = new Trouble(false, "acl_denied", TrafficUnit.MESSAGES, null);
     private static final Trouble LIMITED = new Trouble(true, "rate_limited", TrafficUnit.MESSAGES, null);
-    private static final ClusterFigures UP = cluster(null, director("a", null));
-    private static final ClusterFigures DOWN = cluster(null, director("a", ExclusionReason.UNHEALTHY));
 
     private final SampleFigures figures = new SampleFigures();
 
@@ -45,7 +48,8 @@ class TrafficVerdictTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a scan beside traffic, 0, false, 100, 30, ALL_DELIVERED",
+        "a scan beside traffic, 0, false, 100, 4, ALL_DELIVERED",
+        "a new firewall, 0, false, 4, 6, REFUSING",
         "a scan of an unused listener, 0, false, 0, 2, ALL_DELIVERED",
         "scans in a quiet minute, 1, false, 0, 5, ALL_DELIVERED",
         "a sender that was served, 0, true, 100000, 1, REFUSING",
@@ -132,7 +136,8 @@ class TrafficVerdictTest {
     @ParameterizedTest
     @CsvSource({
         "false, connection_limit, 3, REFUSING",
-        "false, acl_denied, 10, ALL_DELIVERED REFUSING",
+        "false, acl_denied, 10, REFUSING",
+        "false, status_308, 3, REFUSING",
         "true, status_404, 3, ALL_DELIVERED LOSING",
         "true, status_404, 10, LOSING"
     })
@@ -149,15 +154,6 @@ class TrafficVerdictTest {
         assertThat(findings(DOWN))
                 .extracting(Finding::state)
                 .containsExactly(State.LOSING, State.REFUSING, State.HOLDING, State.DIRECTORS_OUT);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"possibly_lost", "given_up"})
-    void aListenerWithASpoolIsNotAdvisedToGetOne(String code) {
-        figures.fails(new Trouble(true, code, TrafficUnit.MESSAGES, null), true, 0, 1)
-                .spools(SpoolBacklog.State.EMPTY, 0, 40);
-
-        assertThat(first(UP).words().nextStep()).doesNotContain("a spool");
     }
 
     @Test
@@ -177,8 +173,91 @@ class TrafficVerdictTest {
                 .holds(1, 0.1)
                 .holds(1, 0.1);
 
-        assertThat(first(UP).words().nextStep()).contains("Connections to a", advice);
+        assertThat(advice("protocol: syslog")).contains("Connections to a", advice);
+        assertThat(advice("protocol: syslog, director_framing: octet_counted")).doesNotContain("director_framing");
         assertThat(first(UP).subject().sender()).isEqualTo("0.0.0.7");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a Device that connects every 10 s, acl_denied, 1, 5, 6, WARNING",
+        "a port scan of 18 s, acl_denied, 1, 1, 9, OK",
+        "scans from everywhere, acl_denied, 30, 1, 30, OK",
+        "a crawler, no_route, 1, 1, 30, OK"
+    })
+    void onlyAStrangerThatKeepsTryingColoursTheVerdict(
+            String situation, String code, int addresses, int gap, int times, Severity expected) {
+        IntStream.range(0, times)
+                .forEach(i -> figures.knocks(code, i % addresses).delivers(40, gap - 1));
+
+        assertThat(first(UP).severity()).as(situation).isEqualTo(expected);
+    }
+
+    @Test
+    void aRefusedFleetColoursTheVerdictThoughNoAddressReturns() {
+        IntStream.range(0, 10)
+                .forEach(i -> figures.fails(DENIED, new Trouble.Occurrences(40, 0, IpAddress.v4(i)), 4, 1));
+
+        assertThat(first(UP).severity()).isEqualTo(Severity.ERROR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2", "5", "12"})
+    void aBacklogThatGrowsWarnsAlsoJustAfterEachBurstOfItsReplay(int stepsPerBurst) {
+        int messages = 1000;
+        for (int step = 1; step < 90; step++) {
+            int delivered = step > 5 && step % stepsPerBurst == 0 ? 30 * stepsPerBurst : 0;
+            messages += 40 - delivered;
+            figures.spools(SpoolBacklog.State.HOLDING, 100L * messages, delivered);
+
+            assertThat(first(UP).severity()).as("step " + step).isEqualTo(Severity.WARNING);
+        }
+        assertThat(first(UP).text()).contains("the backlog grows");
+    }
+
+    @Test
+    void whatHasEndedIsToldInThePast() {
+        figures.fails(DENIED, true, 100, 2).delivers(100, 3);
+
+        assertThat(first(UP).text())
+                .isEqualTo("senders to syslog were not on the allow-list: refused 80 messages in the last minute");
+    }
+
+    @Test
+    void aSenderThatIsSlowedIsNoted() {
+        figures.slows(IpAddress.v4(7));
+
+        assertThat(findings(UP))
+                .map(each -> each.severity() + " " + each.subject().sender())
+                .containsExactly("OK null", "ACTIVE 0.0.0.7");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            possibly_lost | resend            | protocol: syslog, resend: off | protocol: syslog
+            possibly_lost | director_protocol | protocol: udp                 | protocol: udp, director_protocol: tcp
+            given_up      | a spool           | protocol: syslog              | protocol: syslog, spool: {size: 16MiB}
+            token_missing | not_required      | protocol: syslog              | protocol: syslog, token: not_required
+            """)
+    void adviceNamesASettingOnlyWhileItIsNotInForce(String code, String setting, String without, String with) {
+        figures.fails(new Trouble(true, code, TrafficUnit.MESSAGES, null), true, 40, 1);
+
+        assertThat(advice(with)).doesNotContain(setting, "Bring a Director back");
+        assertThat(advice(without)).contains(setting);
+    }
+
+    private String advice(String keys) {
+        var settings = ConfigReader.parseYaml(
+                        "listener",
+                        "{name: syslog, address: ':514', target: {cluster: logs, service: in}, " + keys + "}",
+                        Path.of(""),
+                        _ -> null,
+                        root -> ListenerSettings.KEYS.read(root, new ConfigUniquenessChecker()))
+                .value();
+        return TrafficVerdict.of(List.of(figures.build()), List.of(UP), List.of(), List.of(settings), List.of())
+                .getFirst()
+                .words()
+                .nextStep();
     }
 
     private Finding first(ClusterFigures cluster) {
@@ -187,23 +266,5 @@ class TrafficVerdictTest {
 
     private List<Finding> findings(ClusterFigures cluster) {
         return TrafficVerdict.of(List.of(figures.build()), List.of(cluster), List.of());
-    }
-
-    private static ClusterFigures cluster(@Nullable String fallback, DirectorStatus... directors) {
-        return new ClusterFigures(SampleFigures.CLUSTER, List.of(directors), fallback, true, Map.of());
-    }
-
-    private static DirectorStatus director(String name, @Nullable ExclusionReason reason) {
-        return new DirectorStatus(
-                SampleFigures.CLUSTER,
-                new DirectorName(name),
-                reason == null || reason == ExclusionReason.DRAINING,
-                reason == ExclusionReason.EJECTED ? "ejected" : "",
-                "reason of " + name,
-                0,
-                0,
-                0,
-                0,
-                new DirectorRotationStatus(reason == null ? 100 : 0, reason, "", null));
     }
 }

@@ -18,6 +18,22 @@ import org.junit.jupiter.api.Test;
 
 class VerdictLogTest {
     @Test
+    void aCauseIsLoggedBeforeItsEffectAndTheDirectorsWords() {
+        var lines = new ArrayList<String>();
+        var answers = new Trouble.Occurrences(40, 40, null, new DirectorName("a"), Map.of(), "disk full");
+        var figures =
+                new SampleFigures().fails(new Trouble(true, "status_500", TrafficUnit.REQUESTS, null), answers, 0, 1);
+
+        new VerdictLog((_, text) -> lines.add(text))
+                .onVerdict(TrafficVerdict.of(List.of(figures.build()), List.of(SampleFigures.DOWN), List.of()), 0);
+
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .containsSubsequence("is out", "answer 500", "a said: \"disk full\"");
+    }
+
+    @Test
     void anUnusualCloseIsLoggedOncePerChange() {
         var lines = new ArrayList<String>();
         var log = new VerdictLog((_, text) -> lines.add(text));
@@ -55,6 +71,6 @@ class VerdictLogTest {
         assertThat(lines.removeLast()).startsWith("INFO status: nothing is being lost");
         assertThat(lines)
                 .hasSize(3)
-                .allMatch(line -> line.startsWith("WARNING status: the receive buffer of syslog overflows"));
+                .allMatch(line -> line.startsWith("WARNING status: the receive buffer of syslog overflow"));
     }
 }

@@ -87,7 +87,7 @@ class OverviewIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"404, losing", "500, losing", "503, refusing", "302, refusing"})
+    @CsvSource({"404, losing", "500, losing", "503, refusing", "302, redirecting"})
     void aDirectorsErrorIsALossUnlessAgentsRepeat(int status, String effect) {
         try (var failing = StubDirector.scripted("a", connection -> {
                     connection.request();

@@ -59,7 +59,9 @@ final class ApiOperationTable {
         operations.addAll(new DrainApiHandlers(vertx, dependencies).operations());
         operations.addAll(new ClusterApiHandlers(reader, store).operations());
         operations.addAll(new DirectorApiHandlers(reader, store, dependencies).operations());
-        operations.addAll(new TokenApiHandlers(reader, store, dependencies.storeDependencies()).operations());
+        operations.addAll(
+                new TokenApiHandlers(reader, store, dependencies.storeDependencies(), dependencies.tokenLastUses())
+                        .operations());
         var local = dependencies.localGateway();
         operations.addAll(new OverviewApiHandlers(vertx, dependencies.storeDependencies(), local).operations());
         operations.add(new IncidentApiHandler(vertx, dependencies).operation());

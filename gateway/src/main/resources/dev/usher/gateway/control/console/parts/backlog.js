@@ -36,7 +36,7 @@ export const ledgerFacts = (ledger) => html`
   ${facts({
     'Messages received': number(ledger.received),
     '= Confirmed': number(ledger.confirmed),
-    '+ Waiting': number(ledger.waiting),
+    '+ Unconfirmed': number(ledger.waiting),
     '+ Spooled': number(ledger.spooled),
     '+ Dropped': number(ledger.dropped - ledger.possibly_lost),
     ...(ledger.possibly_lost > 0 && { '+ Possibly lost': number(ledger.possibly_lost) }),

@@ -1,6 +1,6 @@
-// The verdict: each finding with its next step, and links to what it concerns.
+// The verdict: each cause with its effects and its next steps, and links to what it concerns.
 import { can, withQuery } from '../api.js';
-import { listing, objectUrl, words } from '../format.js';
+import { capitalised, listing, objectUrl, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page } from '../page.js';
 import { muted, notice } from '../ui/elements.js';
@@ -12,6 +12,9 @@ import { muted, notice } from '../ui/elements.js';
  * @property {string} cause
  * @property {string} effect
  * @property {string} next_step
+ * @property {boolean} ended
+ * @property {?string} effect_of
+ * @property {?string} quote
  * @property {?string} listener
  * @property {?string} sender
  * @property {?string} director
@@ -20,11 +23,15 @@ import { muted, notice } from '../ui/elements.js';
  */
 
 const LOOKS = { error: 'bad', warning: 'warn', active: 'active', ok: 'ok' };
+/** @type {Record<string, string>} */
+const PAST = { losing: 'lost', refusing: 'refused' };
 const OPEN_MAX = 5;
 
 /** @type {(findings: Finding[], severalGateways: boolean) => unknown} */
 export function findingList(findings, severalGateways) {
-  const notices = findings.map((finding) => findingNotice(finding, severalGateways));
+  const causeOf = (/** @type {Finding} */ finding) => finding.effect_of ?? finding.cause;
+  const groups = [...new Set(findings.map(causeOf))].map((cause) => findings.filter((each) => causeOf(each) === cause));
+  const notices = groups.map((group) => causeNotice(group, severalGateways));
   const rest = notices.slice(OPEN_MAX);
   return html`
     <section class="findings" aria-label="Verdict">
@@ -34,28 +41,54 @@ export function findingList(findings, severalGateways) {
   `;
 }
 
-/** @type {(finding: Finding, severalGateways: boolean) => unknown} */
-function findingNotice(finding, severalGateways) {
-  const { state, severity, cause, effect, gateways } = finding;
-  const others = gateways.length > 1 ? ` Also at ${listing(gateways.slice(1))}.` : '';
-  const where = severalGateways && severity !== 'ok' && state !== 'stale' ? `At ${gateways[0]}.${others}` : '';
-  const anchors = links(finding, page.status).map(([label, url]) => html` <a href=${url}>${label}</a>`);
+/**
+ * @param {Finding[]} group the findings of one cause; the first is the most urgent
+ * @param {boolean} severalGateways
+ */
+function causeNotice(group, severalGateways) {
+  const [{ state, severity, ended }] = group;
+  const origin = group.find((each) => !each.effect_of) ?? group[0];
+  const where = (/** @type {Finding} */ each) => (severalGateways ? muted(place(each)) : nothing);
+  const label = severity === 'active' ? 'Note' : words((ended && PAST[state]) || state);
   // A screen reader would otherwise read each new figure aloud.
-  const text = html`<strong>${severity === 'active' ? 'Note' : words(state)}: ${cause}.</strong>
-    <span aria-live="off">${effect[0].toUpperCase() + effect.slice(1)}.</span> ${muted(where)}`;
-  return notice(LOOKS[severity], text, severity === 'ok' ? nothing : html`<p>${finding.next_step}${anchors}</p>`);
+  const text = html`<strong>${label}: ${origin.cause}.</strong>
+    <span aria-live="off">${capitalised(origin.effect)}.</span> ${where(origin)}`;
+  if (severity === 'ok') return notice(LOOKS.ok, text);
+
+  const effects = group
+    .filter((each) => each !== origin)
+    .map((each) => html`<li>${capitalised(each.cause)}: ${each.effect}. ${where(each)}</li>`);
+  const quotes = group
+    .filter((each) => each.quote)
+    .map(({ director, quote }) => html`<p aria-live="off">${director} said: <q><bdi>${quote}</bdi></q></p>`);
+  const advised = [origin, group[0]];
+  const steps = [...new Set(advised.map((each) => each.next_step))].join(' ');
+  const targets = Object.fromEntries(advised.flatMap((each) => links(each, page.status)));
+  const anchors = Object.entries(targets).map(([name, url]) => html` <a href=${url}>${name}</a>`);
+  const details = html`
+    ${effects.length ? html`<ul aria-label="Effects" aria-live="off">${effects}</ul>` : nothing} ${quotes}
+    <p>${steps}${anchors}</p>
+  `;
+  return notice(LOOKS[state === 'upkeep' ? 'warning' : severity], text, details);
+}
+
+/** @param {Finding} finding */
+function place({ state, severity, gateways }) {
+  const others = gateways.length > 1 ? ` Also at ${listing(gateways.slice(1))}.` : '';
+  return severity === 'ok' || state === 'stale' ? '' : `At ${gateways[0]}.${others}`;
 }
 
 /** @type {(finding: Finding, status: ?{name: string}) => string[][]} */
 function links({ state, listener, sender, director, clusters, gateways }, status) {
   const found = [];
+  const slowed = state === 'slowed';
   if (sender) {
     // Only the gateway that saw an exchange remembers it.
-    const scope = gateways[0] === status?.name ? (director ? 'recent' : 'refused') : 'hypothetical';
+    const scope = gateways[0] === status?.name ? (director || slowed ? 'recent' : 'refused') : 'hypothetical';
     found.push([`Explain ${sender}`, withQuery('/explain', { scope, listener, source: sender })]);
   }
   if (listener && can('DEVICE_READ'))
-    found.push([`Senders of ${listener}`, withQuery('/senders', { listener, sort: sender && 'refused' })]);
+    found.push([`Senders of ${listener}`, withQuery('/senders', { listener, sort: slowed ? null : sender && 'refused' })]);
   if (director && can('DIRECTOR_READ')) found.push([`Director ${director}`, objectUrl('directors', director)]);
   if (clusters.length === 1) found.push([`Cluster ${clusters[0]}`, objectUrl('clusters', clusters[0])]);
   if (state === 'stale') found.push([`Gateway ${gateways[0]}`, objectUrl('gateways', gateways[0])]);

@@ -225,7 +225,7 @@ function stepText(rollout, director, step) {
   if (rollout.skipped.includes(director.name)) return 'Skipped';
   switch (step?.state) {
     case 'draining':
-      return `Draining, ${count(director.in_flight, 'request')} in flight`;
+      return `Draining, ${number(director.in_flight)} in flight`;
     case 'installing':
       return `Installing and verifying ${step.to}`;
     case 'soaking':

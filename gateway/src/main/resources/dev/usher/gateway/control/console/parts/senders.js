@@ -1,4 +1,4 @@
-// The tables of the senders with the highest rates, and of those that have gone silent.
+// The tables of the senders with the highest rates, and of those that have paused.
 import { withQuery } from '../api.js';
 import { ago, duration, listing, number, size } from '../format.js';
 import { html, nothing } from '../lit.js';
@@ -7,8 +7,8 @@ import { muted, table } from '../ui/elements.js';
 /**
  * @typedef {{gateways: string[], stale_gateways: string[], store_unavailable: boolean}} Coverage
  * @typedef {{listener: string, device: ?string}} Source
- * @typedef {Source & Record<'by' | 'name' | 'unit', string> & Record<'count' | 'bytes' | 'refused', number> &
- *   {cause: ?string}} Sender
+ * @typedef {Source & Record<'by' | 'name' | 'unit', string> & Record<'count' | 'bytes' | 'refused' | 'lost', number> &
+ *   {cause: ?string, slowed: boolean}} Sender
  * @typedef {Source & {address: string, gateway: string, last_seen_at: string, usual_gap_ms: number}} Silent
  * @typedef {Coverage & {items: Sender[], silent: Silent[], silent_total: number}} Senders
  */
@@ -26,9 +26,10 @@ export function topTable({ items }, detailed) {
   const columns = [
     ['Sender', (row) => (row.by === 'address' ? addressCell(row.name, row) : row.name), 'wraps'],
     ['Listener', ({ listener, unit }) => html`${listener} ${detailed ? muted(unit) : nothing}`, 'line'],
-    ['In/s', ({ count }) => number(count), 'number labelled'],
+    ['In/s', ({ count, slowed }) => html`${number(count)}${slowed ? html` <b>slowed</b>` : nothing}`, 'number labelled'],
     ['Bytes/s', ({ bytes }) => size(bytes), 'number labelled'],
-    ['Refused/s', ({ refused }) => badRate(refused), 'number labelled'],
+    ['Refused/s', ({ refused, lost }) => badRate(Math.max(0, refused - lost)), 'number labelled'],
+    ['Lost/s', ({ lost }) => badRate(lost), 'number labelled'],
     detailed && ['Cause', ({ cause }) => cause && html`<code>${cause}</code>`, 'line'],
   ];
   const rows = items.map((row) => ({ ...row, id: `${row.listener} ${row.name}` }));
@@ -48,10 +49,10 @@ export function silentSection({ silent, silent_total: total, gateways }) {
   return html`
     <section>
       <div class="head">
-        <h2>Gone silent</h2>
+        <h2>Paused</h2>
         ${total > rows.length ? muted(`The latest ${rows.length} of ${number(total)}`) : nothing}
       </div>
-      ${rows.length ? table('Gone silent', rows, columns) : html`<p class="muted">No steady sender has stopped.</p>`}
+      ${rows.length ? table('Paused', rows, columns) : html`<p class="muted">No steady sender has stopped.</p>`}
     </section>
   `;
 }

@@ -109,8 +109,10 @@ export class RequestRates {
   #names;
   #requestedAt;
 
-  constructor(path) {
+  /** @param {string} path @param {(failures: number) => string} failed */
+  constructor(path, failed = (failures) => `${number(failures)} failed`) {
     this.path = path;
+    this.failed = failed;
   }
 
   async load(rows) {
@@ -132,7 +134,7 @@ export class RequestRates {
           class=${rate?.requests_per_second == null ? 'muted' : ''}
           >${number(rate?.requests_per_second)}</span
         >
-        ${rate?.failures ? html`<p class="failures">${number(rate.failures)} failed in 15 min</p>` : nothing}
+        ${rate?.failures ? html`<p class="failures">${this.failed(rate.failures)} in 15 min</p>` : nothing}
       `;
     };
     return ['Requests/s', cell, 'number rate'];

@@ -34,7 +34,8 @@ function choose(chart) {
 }
 
 /** `spans` are `{labels, from, until}`: times to mark above the chart, with the first label that fits. */
-export function trafficSection(traffic, spans = []) {
+export function trafficSection(traffic, spans = [], failures = 'Failures') {
+  const metrics = { ...METRICS, failures: { ...METRICS.failures, label: failures } };
   const { requests, messages } = traffic.total;
   const busier = sum(messages) > sum(requests) ? 'messages' : 'requests';
   const chosen = Object.hasOwn(METRICS, query().chart) ? query().chart : busier;
@@ -53,7 +54,7 @@ export function trafficSection(traffic, spans = []) {
       </button>
     `;
   };
-  const metric = METRICS[chosen];
+  const metric = metrics[chosen];
   const end = Date.parse(traffic.end);
   return html`
     <section aria-label="Traffic">
@@ -61,7 +62,7 @@ export function trafficSection(traffic, spans = []) {
         <h2>Traffic</h2>
         <span class="muted">${coverage(traffic)}</span>
       </div>
-      <div class="figures">${Object.entries(METRICS).map(figure)}</div>
+      <div class="figures">${Object.entries(metrics).map(figure)}</div>
       ${chart({
         format: number,
         ...metric,

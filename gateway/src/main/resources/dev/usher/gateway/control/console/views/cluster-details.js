@@ -88,7 +88,7 @@ function directorTable(cluster, traffic, rollout) {
     cluster.directors.some(hasOwnWeight) && ['Weight', weight, 'line labelled'],
     ['Requests/s', rate('requests'), 'number rate'],
     traffic.total.messages.some(Boolean) && ['Messages/s', rate('messages'), 'number labelled'],
-    !updating && ['Failures', (director) => number(sum(series(director)?.failures ?? [])), 'number widest-only'],
+    !updating && ['Failed attempts', (director) => number(sum(series(director)?.failures ?? [])), 'number widest-only'],
     !updating && ['Latency p99', (director) => duration(series(director)?.latency_p99_ms.at(-1)), 'number widest-only'],
     [traffic.gateways.length > 1 ? 'In flight here' : 'In flight', (director) => number(director.in_flight), 'number widest-only'],
     ['Actions', (director) => actionsMenu(actions(director), director.name), 'menu'],

@@ -64,7 +64,7 @@ export function directorDetails(name) {
             `
           : nothing
       }
-      ${cluster ? trafficSection(traffic) : nothing}
+      ${cluster ? trafficSection(traffic, [], 'Failed attempts') : nothing}
       <p class="empty muted">
         ${
           cluster

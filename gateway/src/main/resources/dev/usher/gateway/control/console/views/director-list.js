@@ -1,6 +1,6 @@
 // All Directors, those that need somebody first.
 import { can } from '../api.js';
-import { address, TYPES } from '../format.js';
+import { address, count, TYPES } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { clusterOf, directorActions } from '../parts/director-actions.js';
 import { conditionCell, link, table } from '../ui/elements.js';
@@ -16,7 +16,7 @@ export function directorList() {
     ['search', 'status', 'connection', 'type', 'cluster', 'attention'],
     { sort: 'attention' },
   );
-  const rates = new RequestRates('/director-traffic');
+  const rates = new RequestRates('/director-traffic', (failures) => count(failures, 'failed attempt'));
   const columns = () => [
     ['Name', (director) => link('directors', director.name)],
     ['Health', (director) => conditionCell(director.condition), 'grow'],

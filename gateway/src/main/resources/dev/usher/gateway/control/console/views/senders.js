@@ -1,4 +1,4 @@
-// Who sends most at present, by address, token or tenant, and who has gone silent.
+// Who sends most at present, by address, token or tenant, and who has paused.
 import { can, get } from '../api.js';
 import { html, nothing } from '../lit.js';
 import { page, query } from '../page.js';

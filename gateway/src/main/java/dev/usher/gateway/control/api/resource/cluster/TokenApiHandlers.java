@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 public record TokenApiHandlers(
         InventoryReader reader,
         StoreApiHandlerFactory storeHandlers,
-        @Nullable StoreApiDependencies storeDependencies) {
+        @Nullable StoreApiDependencies storeDependencies,
+        Function<TokenDigest, @Nullable Long> lastUsesHere) {
 
     private static final String TOKENS = "/clusters/{name}/tokens";
     private static final String TOKEN = TOKENS + "/{id}";
@@ -300,8 +301,7 @@ public record TokenApiHandlers(
     /// The last use; what this gateway has not saved yet may be newer than the store.
     private @Nullable Long lastUsed(TokenRow row) {
         var stored = row.lastUsedEpochMillis();
-        var recent =
-                storeDependencies == null ? null : storeDependencies.tokenUses().lastUsedEpochMillis(row.digest());
+        var recent = lastUsesHere.apply(row.digest());
         return stored == null || recent != null && recent > stored ? recent : stored;
     }
 

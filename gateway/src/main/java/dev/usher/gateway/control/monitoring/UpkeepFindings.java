@@ -1,0 +1,114 @@
+package dev.usher.gateway.control.monitoring;
+
+import dev.usher.foundation.pem.ValidityPeriod;
+import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.verdict.FigureFormat;
+import dev.usher.gateway.core.verdict.Finding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Notes what harms no traffic yet: a rejected reload, and tokens in use and certificates that expire soon.
+/// *Thread-safe:* synchronized.
+public final class UpkeepFindings {
+    /// A look at the expiries reads every token and parses certificates, so most verdicts reuse the last one.
+    private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final int PROBLEM_LENGTH_MAX = 300;
+
+    private final AdminApiDependencies api;
+    private final Supplier<@Nullable CertificateAuthority> authority;
+    private List<Finding> expiries = List.of();
+    private long nextLookNanos;
+
+    public UpkeepFindings(AdminApiDependencies api, Supplier<@Nullable CertificateAuthority> authority) {
+        this.api = api;
+        this.authority = authority;
+        this.nextLookNanos = api.ticker().nanos();
+    }
+
+    public synchronized List<Finding> current() {
+        if (api.ticker().nanos() - nextLookNanos >= 0) {
+            nextLookNanos = api.ticker().nanos() + LOOK_INTERVAL_NANOS;
+            expiries = findExpiries(api.ticker().epochMillis());
+        }
+        var problem = api.gatewayInfo().configuration().get().reloadProblem();
+        return Stream.concat(Stream.ofNullable(problem).map(UpkeepFindings::ofReload), expiries.stream())
+                .toList();
+    }
+
+    private List<Finding> findExpiries(long now) {
+        var certificates = new TreeMap<>(api.gatewayInfo().certificates().get());
+        certificates.putAll(CertificateGauges.validities(api.clusterStates().settings(), authority.get()));
+        var tokens = api.snapshots().current().clusters().values().stream()
+                .filter(Cluster::enabled)
+                .flatMap(each -> ofTokens(each.name(), each.tokens().tokens(), api.tokenLastUses(), now).stream());
+        return Stream.concat(ofCertificates(certificates, now), tokens).toList();
+    }
+
+    static Finding ofReload(String problems) {
+        var first = problems.lines().findFirst().orElse("");
+        var shown = first.substring(0, Math.min(first.length(), PROBLEM_LENGTH_MAX));
+        return note(
+                "reload_rejected",
+                List.of(),
+                new Finding.Words(
+                        "the last reload was rejected",
+                        "what was loaded before stays in use",
+                        "Correct this before a restart: " + shown
+                                + (shown.equals(problems) ? "" : " ... usher get gateways has the rest.")));
+    }
+
+    static Stream<Finding> ofCertificates(Map<String, ValidityPeriod> certificates, long now) {
+        return certificates.entrySet().stream()
+                .filter(each -> each.getValue().isExpiring(Instant.ofEpochMilli(now)))
+                .map(each -> {
+                    long end = each.getValue().notAfter().toEpochMilli();
+                    var cause = "the certificate " + each.getKey() + (end > now ? " expires soon" : " has expired");
+                    var effect = end > now ? "peers will reject it in " + timeUntil(end, now) : "peers reject it";
+                    return note("certificate_expiring", List.of(), new Finding.Words(cause, effect, "Renew it."));
+                });
+    }
+
+    /// Names the first to expire of the tokens that were used here within the last hour.
+    static Optional<Finding> ofTokens(
+            ClusterName cluster, List<Token> tokens, Function<TokenDigest, @Nullable Long> lastUses, long now) {
+        var expiring = tokens.stream()
+                .filter(each -> each.expiresAtMillis() > now
+                        && each.expiresAtMillis() - now <= TokenGauges.EXPIRING_WITHIN.toMillis())
+                .filter(each -> now - Objects.requireNonNullElse(lastUses.apply(each.digest()), 0L)
+                        <= TokenGauges.SILENT_AFTER.toMillis())
+                .toList();
+        var others = expiring.size() > 1 ? ", and those of " + (expiring.size() - 1) + " more within 7 days" : "";
+        return expiring.stream()
+                .min(TokenGauges.BY_EXPIRY)
+                .map(first -> note(
+                        "token_expiring",
+                        List.of(cluster),
+                        new Finding.Words(
+                                "the token " + first.name() + " of " + cluster + " is in use and expires soon",
+                                "its senders will be refused in " + timeUntil(first.expiresAtMillis(), now) + others,
+                                "Give them a new token.")));
+    }
+
+    private static String timeUntil(long end, long now) {
+        return FigureFormat.time((end - now) / 1000);
+    }
+
+    private static Finding note(String code, List<ClusterName> clusters, Finding.Words words) {
+        return Finding.note(Finding.State.UPKEEP, new Finding.Subject(null, clusters, code, null, null), words);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.verdict.ListenerFigures.Step;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Whether the messages that a listener has in memory and in its spool become more or fewer.
+///
+/// Directors read and confirm in bursts, so a backlog that grows also falls now and then, and the present rates say
+/// little. *Immutable.*
+///
+/// @param steps the oldest first
+record BacklogTrend(List<Step> steps) {
+    /// The earlier of two comparisons is with the start of the minute, and the later one goes back this far.
+    private static final int RECENT_STEPS = 10;
+
+    /// True only with evidence: the backlog has fallen for longer than a burst takes, or is no larger than earlier.
+    boolean isUnderControl() {
+        boolean falls =
+                IntStream.range(0, ListenerFigures.PRESENT_STEPS).allMatch(back -> level(back) < level(back + 1));
+        return falls
+                || level(0) <= Math.min(level(RECENT_STEPS), level(steps.size()))
+                        && ListenerFigures.flowOf(steps).delivered().count() > 0;
+    }
+
+    boolean grows() {
+        return level(0) > level(steps.size());
+    }
+
+    private long level(int stepsBack) {
+        var step = steps.get(Math.max(0, steps.size() - 1 - stepsBack));
+        return step.waiting() + step.spooled();
+    }
+}

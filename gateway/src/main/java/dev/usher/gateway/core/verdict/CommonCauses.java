@@ -1,0 +1,95 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Marks the findings that are effects of another one. They stay findings of their own, for scripts and alerts.
+///
+/// @param outages the finding of each cluster that lacks Directors
+record CommonCauses(Map<Finding, ClusterFigures> outages) {
+    /// What the failure of a single Director does to the traffic that it had.
+    private static final Set<String> FAILURE_CODES = Set.of(
+            Trouble.POSSIBLY_LOST,
+            RejectionCause.DIRECTOR_CONNECT_FAILED.code(),
+            RejectionCause.DIRECTOR_RESET.code(),
+            RejectionCause.DIRECTOR_TIMEOUT.code());
+
+    /// What follows when Directors take less than comes in.
+    private static final Set<String> SHORTAGE_CODES = Set.of(
+            Trouble.GIVEN_UP,
+            Trouble.ABANDONED,
+            Trouble.COPY_DROPPED,
+            RejectionCause.NO_HEALTHY_DIRECTOR.code(),
+            RejectionCause.OVERLOADED.code());
+
+    /// @param findings the worst first
+    List<Finding> link(List<Finding> findings) {
+        var shortages = findings.stream()
+                .filter(each -> each.needsAttention()
+                        && isShortage(each)
+                        && outageBehind(each).isEmpty())
+                .sorted(Comparator.comparing((Finding each) -> !isBacklog(each))
+                        .thenComparing(each -> each.circumstances().ended()))
+                .toList();
+        return findings.stream()
+                .map(each -> outageBehind(each)
+                        .or(() -> shortageBehind(each, shortages))
+                        .map(each::asEffectOf)
+                        .orElse(each))
+                .toList();
+    }
+
+    private Optional<Finding> outageBehind(Finding finding) {
+        return outages.entrySet().stream()
+                .filter(outage -> outage.getKey().needsAttention() && explains(outage.getValue(), finding))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private static boolean explains(ClusterFigures cluster, Finding finding) {
+        var subject = finding.subject();
+        if (subject.listener() == null || !subject.clusters().contains(cluster.name())) {
+            return false;
+        }
+        if (isShortage(finding)) {
+            return cluster.hasNoDirector();
+        }
+        return subject.director() == null
+                ? hasCode(finding, FAILURE_CODES)
+                : cluster.out().stream().anyMatch(each -> each.director().equals(subject.director()));
+    }
+
+    /// Without an outage, the first shortage of a listener stands for the others.
+    private static Optional<Finding> shortageBehind(Finding finding, List<Finding> shortages) {
+        if (!isShortage(finding)) {
+            return Optional.empty();
+        }
+        return shortages.stream()
+                .filter(each -> Objects.equals(
+                                each.subject().listener(), finding.subject().listener())
+                        && !Collections.disjoint(
+                                each.subject().clusters(), finding.subject().clusters()))
+                .findFirst()
+                .filter(first -> !first.equals(finding));
+    }
+
+    private static boolean isShortage(Finding finding) {
+        return isBacklog(finding) || hasCode(finding, SHORTAGE_CODES);
+    }
+
+    private static boolean isBacklog(Finding finding) {
+        return finding.needsAttention()
+                && (finding.state() == Finding.State.HOLDING || finding.state() == Finding.State.SPOOLING);
+    }
+
+    private static boolean hasCode(Finding finding, Set<String> codes) {
+        var code = finding.subject().code();
+        return code != null && codes.contains(code);
+    }
+}

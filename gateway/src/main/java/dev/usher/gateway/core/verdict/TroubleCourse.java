@@ -1,0 +1,75 @@
+package dev.usher.gateway.core.verdict;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.ListenerFigures.Step;
+import dev.usher.gateway.core.verdict.Trouble.Occurrences;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/// In which steps of the last minute one trouble occurred, and to whom. *Immutable.*
+///
+/// @param steps the oldest first; at least one has the trouble
+record TroubleCourse(Trouble trouble, List<Step> steps) {
+    /// Strangers that are refused in so many steps are likely to be senders.
+    static final int PERSISTENT_STEPS = 10;
+
+    /// An address that is steadily refused returns in more steps than two scans take.
+    private static final int RETURNS_MIN = 5;
+
+    /// Crawlers and probes cause these for hours.
+    private static final Set<String> PROBE_CODES = Set.of(
+            RejectionCause.NO_ROUTE.code(), RejectionCause.BAD_REQUEST.code(), RejectionCause.HEADER_TIMEOUT.code());
+
+    /// The sum of the last `count` steps.
+    Occurrences inLast(int count) {
+        return IntStream.range(Math.max(0, steps.size() - count), steps.size())
+                .mapToObj(this::at)
+                .reduce(Occurrences.NONE, Occurrences::plus);
+    }
+
+    IntStream stepsWith(ToLongFunction<Occurrences> amount) {
+        return IntStream.range(0, steps.size()).filter(i -> amount.applyAsLong(at(i)) > 0);
+    }
+
+    /// The trouble of a sender that sends seldom has not ended while its pause is of the usual length.
+    boolean hasEnded(ToLongFunction<Occurrences> amount) {
+        int[] seen = stepsWith(amount).toArray();
+        if (seen.length == 0) {
+            return true;
+        }
+        int pause = steps.size() - 1 - seen[seen.length - 1];
+        int meanGap = seen.length < 3 ? 0 : Math.ceilDiv(seen[seen.length - 1] - seen[0], seen.length - 1);
+        return pause >= ListenerFigures.PRESENT_STEPS && pause > meanGap;
+    }
+
+    /// Whether it goes on as no scan does: one address keeps trying, or it meets most of the listener's data.
+    boolean isSteady() {
+        var affected = stepsWith(Occurrences::all).mapToObj(steps::get).toList();
+        if (affected.size() < RETURNS_MIN || hasEnded(Occurrences::all)) {
+            return false;
+        }
+        var flow = ListenerFigures.flowOf(affected);
+        boolean hasData = (trouble.lost() ? flow.lost() : flow.refused()).bytes() > 0;
+        var sum = inLast(steps.size());
+        if (hasData
+                && affected.size() >= PERSISTENT_STEPS
+                && 2 * sum.all() > flow.in().count()) {
+            return true;
+        }
+        return (hasData || !PROBE_CODES.contains(trouble.code()))
+                && sum.senders().keySet().stream()
+                        .anyMatch(sender -> keepsTrying(sender, hasData ? RETURNS_MIN : PERSISTENT_STEPS));
+    }
+
+    private boolean keepsTrying(IpAddress sender, int spanMin) {
+        var seen = stepsWith(each -> each.senders().getOrDefault(sender, 0L)).summaryStatistics();
+        return seen.getCount() >= RETURNS_MIN && seen.getMax() - seen.getMin() >= spanMin;
+    }
+
+    private Occurrences at(int step) {
+        return steps.get(step).troubles().getOrDefault(trouble, Occurrences.NONE);
+    }
+}
