@@ -199,7 +199,7 @@ final class ExplainCommand extends ApiCommand {
         return switch (kind) {
             case "hypothetical" -> "would be served" + by;
             case "live" -> "is being served" + by;
-            default -> "was served" + by;
+            default -> (Boolean.FALSE.equals(item.getBoolean("accepted")) ? "was not accepted" : "was served") + by;
         };
     }
 }

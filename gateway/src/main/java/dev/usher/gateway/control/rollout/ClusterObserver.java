@@ -132,11 +132,11 @@ public final class ClusterObserver {
             var other = byName.get(director.name());
             if (other != null && !director.name().equals(name)) {
                 requests += other.requests();
-                errors += other.failures();
+                errors += other.faults();
             }
         }
         return new TrafficSinceReturn(
-                own.requests(), own.failures(), requests, errors, own.health().equals("ejected"));
+                own.requests(), own.faults(), requests, errors, own.health().equals("ejected"));
     }
 
     private static Health health(@Nullable DirectorStatus status) {

@@ -93,6 +93,14 @@ public enum RejectionCause {
         return code;
     }
 
+    /// Whether the gateway has ended the exchange in the ordinary course of things.
+    public boolean isPlanned() {
+        return switch (this) {
+            case DIRECTOR_DRAINED, REBALANCED, ROUTE_CHANGED, SHUTTING_DOWN, IDLE_TIMEOUT, LISTENER_CHANGED -> true;
+            default -> false;
+        };
+    }
+
     /// Whether the failure is the Director's.
     public boolean directorFailed() {
         return switch (this) {

@@ -11,5 +11,5 @@ public interface RequestSpan {
     /// Whether it is exported, and so must be ended.
     boolean isSampled();
 
-    void end(AccessLogEntry exchange);
+    void end(AccessLogEntry exchange, ExchangeOutcome outcome);
 }

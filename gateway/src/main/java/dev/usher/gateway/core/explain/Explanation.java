@@ -12,8 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// @param exchange as the access log has it, or would have it now
 /// @param stages those that apply to its listener, in their order
 /// @param directors empty if no Director was to be chosen
+/// @param accepted whether a Director has taken a request that has ended; null for any other exchange
 public record Explanation(
-        Kind kind, AccessLogEntry exchange, List<StageVerdict> stages, List<DirectorVerdict> directors) {
+        Kind kind,
+        AccessLogEntry exchange,
+        List<StageVerdict> stages,
+        List<DirectorVerdict> directors,
+        @Nullable Boolean accepted) {
     public Explanation {
         stages = List.copyOf(stages);
         directors = List.copyOf(directors);

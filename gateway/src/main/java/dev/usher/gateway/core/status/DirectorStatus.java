@@ -10,7 +10,8 @@ import dev.usher.gateway.core.model.DirectorName;
 /// @param reason why, as a text; may be empty
 /// @param inFlight exchanges that it has now; in a drain one more while it may still hold spans
 /// @param requests exchanges sent to it since the gateway started
-/// @param failures how many of those it failed or refused
+/// @param failures how many of those it failed, refused or rejected
+/// @param faults how many count against it; a rejection does only if its peers accept such requests
 /// @param healthSinceEpochMillis since when it has this health, by the wall clock
 public record DirectorStatus(
         ClusterName cluster,
@@ -21,6 +22,7 @@ public record DirectorStatus(
         int inFlight,
         long requests,
         long failures,
+        long faults,
 
         long healthSinceEpochMillis,
         DirectorRotationStatus rotation) {

@@ -41,6 +41,11 @@ public final class DirectorQuery {
         return http(0, 0).tried(0, 0).reconnectingTo(0);
     }
 
+    /// What binds the exchange to one Director; 0 if nothing does.
+    public long bindingKey() {
+        return channelKey == 0 ? hashKey : channelKey;
+    }
+
     /// @param channel from [HashKeys#ofChannel]
     /// @param unable those that do not speak HTTP/2, if the request needs it
     public DirectorQuery http(long channel, long unable) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.decision;
 
 import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation.Stage;
 import dev.usher.gateway.core.model.ClusterName;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param choice the last choice of a Director; null if there was none
 /// @param fallbackFrom the route's first cluster if the exchange went to its fallback; else null
 /// @param copyTo null unless its source is copied
+/// @param outcome null unless it is a request
+/// @param quote the words of a Director that did not accept it
 public record DecisionRecord(
         AccessLogEntry entry,
         boolean authorised,
@@ -23,7 +26,9 @@ public record DecisionRecord(
         boolean restricted,
         @Nullable DirectorChoice choice,
         @Nullable ClusterName fallbackFrom,
-        @Nullable CopyTarget copyTo) {
+        @Nullable CopyTarget copyTo,
+        @Nullable ExchangeOutcome outcome,
+        @Nullable String quote) {
 
     /// The stage that gave the cause; null if there is none.
     public @Nullable Stage refusingStage() {

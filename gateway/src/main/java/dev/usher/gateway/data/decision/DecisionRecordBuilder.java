@@ -3,6 +3,7 @@ package dev.usher.gateway.data.decision;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
@@ -31,6 +32,8 @@ public final class DecisionRecordBuilder {
     private @Nullable String path;
     private @Nullable String directorPath;
     private int status;
+    private @Nullable ExchangeOutcome outcome;
+    private @Nullable String quote;
     private @Nullable Integer grpcStatus;
     private long bytesIn;
     private long bytesOut;
@@ -81,6 +84,12 @@ public final class DecisionRecordBuilder {
         return this;
     }
 
+    public DecisionRecordBuilder answer(ExchangeOutcome outcome, @Nullable String quote) {
+        this.outcome = outcome;
+        this.quote = quote;
+        return this;
+    }
+
     public DecisionRecordBuilder relayed(
             long bytesIn, long bytesOut, Timings timings, @Nullable DeviceConnection connection) {
         this.bytesIn = bytesIn;
@@ -123,6 +132,8 @@ public final class DecisionRecordBuilder {
                 restricted,
                 choice,
                 first == null ? null : first.name(),
-                routed == null || !authorised ? null : routed.copyTarget());
+                routed == null || !authorised ? null : routed.copyTarget(),
+                outcome,
+                quote);
     }
 }

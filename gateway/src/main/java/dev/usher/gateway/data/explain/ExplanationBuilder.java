@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.explain;
 
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.explain.Explanation.DirectorVerdict;
@@ -39,7 +41,13 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                                 : new StageVerdict(stage, Verdict.PASSED, null, passed(stage)));
             }
         }
-        return new Explanation(kind, record.entry(), stages, directors());
+        var outcome = kind == Kind.ENDED ? record.outcome() : null;
+        return new Explanation(
+                kind,
+                record.entry(),
+                stages,
+                directors(),
+                outcome == null ? null : outcome == ExchangeOutcome.ACCEPTED);
     }
 
     private boolean applies(Stage stage) {
@@ -85,8 +93,14 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
             case TOKEN -> entry.token() == null ? "none is required" : "token " + entry.token();
             case DIRECTOR ->
                 director() + (entry.directorPath() == null ? "" : "; with the path " + entry.directorPath());
-            case RELAY -> kind == Kind.LIVE ? "in flight" : entry.status() == 0 ? "" : "answered " + entry.status();
+            case RELAY -> kind == Kind.LIVE ? "in flight" : entry.status() == 0 ? "" : answer();
         };
+    }
+
+    private String answer() {
+        var grpc = record.entry().grpcStatus();
+        return "answered " + record.entry().status() + (grpc == null || grpc == 0 ? "" : " with " + GrpcStatus.of(grpc))
+                + (record.quote() == null ? "" : ": " + record.quote());
     }
 
     private String allowListEntry() {

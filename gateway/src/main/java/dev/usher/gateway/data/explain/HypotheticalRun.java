@@ -87,7 +87,7 @@ final class HypotheticalRun {
         var kind = Explanation.Kind.HYPOTHETICAL;
         var built = new ExplanationBuilder(kind, record(cause, request), state.clusters.currentSnapshot()).build();
         var stages = built.stages().stream().map(this::withFailures).toList();
-        return new Explanation(kind, built.exchange(), stages, withCurrentDetails(built.directors()));
+        return new Explanation(kind, built.exchange(), stages, withCurrentDetails(built.directors()), null);
     }
 
     /// Adds to the verdict on the route which of its services fail their requests.

@@ -236,6 +236,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 draining ? state.awaitedByDrain(nowNanos) : state.inFlight(),
                 state.requests(),
                 state.failures(),
+                state.faults(),
                 nowMillis - ageMillis,
                 rotation);
     }

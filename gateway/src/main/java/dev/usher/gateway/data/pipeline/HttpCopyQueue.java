@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
@@ -223,7 +224,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
         private void onEnded(ExchangeSummary summary) {
             boolean answered = summary.cause() == null;
-            if (answered && (summary.status() >= 300 || Objects.requireNonNullElse(summary.grpcStatus(), 0) != 0)) {
+            if (answered && summary.outcome() != ExchangeOutcome.ACCEPTED) {
                 counters.refused.increment();
             }
             end(answered ? Outcome.RELAYED : Outcome.DROPPED);

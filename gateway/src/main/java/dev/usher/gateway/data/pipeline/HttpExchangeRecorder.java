@@ -66,7 +66,7 @@ record HttpExchangeRecorder(
             connection.listener().record(record, state.served);
             var span = summary.span();
             if (span != null && span.isSampled()) {
-                span.end(record.entry());
+                span.end(record.entry(), summary.outcome());
             }
         }
     }
@@ -105,6 +105,7 @@ record HttpExchangeRecorder(
                 .routed(summary.routed(), authenticated != null, token)
                 .director(director == null ? null : director.name(), summary.choice(), summary.retries())
                 .response(summary.status(), summary.grpcStatus())
+                .answer(summary.outcome(), summary.quote())
                 .relayed(summary.bytesIn(), summary.bytesOut(), timings, client)
                 .build(summary.cause(), detail);
     }

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -16,18 +17,24 @@ import org.jspecify.annotations.Nullable;
 /// counter, adders, volatile fields and a concurrent map.
 public final class DirectorRuntimeState {
 
+    /// So many of its answers in about a second are read for their words.
+    private static final int QUOTES_MAX = 20;
+
     private final ClusterName cluster;
     private final DirectorName name;
 
-    /// These three are changed by [InFlightSlot] only.
+    /// These four are changed by [InFlightSlot] only.
     final AtomicInteger inFlight = new AtomicInteger();
 
     final LongAdder successes = new LongAdder();
     final LongAdder failures = new LongAdder();
+    final LongAdder faults = new LongAdder();
 
     private final LongAdder messages = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
+    private final AtomicInteger quotes = new AtomicInteger();
+    private volatile long quotesSecond;
     private volatile boolean trafficAnswered;
     private volatile @Nullable HeldSpans heldSpans;
     private volatile boolean leavesSpansUnanswered;
@@ -63,9 +70,15 @@ public final class DirectorRuntimeState {
         return successes.sum();
     }
 
-    /// Exchanges that it failed: no connection, broken off, no answer in time, or a refusal; never decreases.
+    /// Exchanges that it failed: no connection, broken off, no answer in time, a refusal or a rejection. It never
+    /// decreases.
     public long failures() {
         return failures.sum();
+    }
+
+    /// Exchanges that count against it. Rejections and redirects are among them only by a [PeerComparison].
+    public long faults() {
+        return faults.sum();
     }
 
     /// Counts syslog messages or datagrams that no Director had before.
@@ -75,6 +88,16 @@ public final class DirectorRuntimeState {
 
     public long messages() {
         return messages.sum();
+    }
+
+    /// Whether the words of one more answer may be read.
+    public boolean tryQuote(long nowNanos) {
+        long second = TimeUnit.NANOSECONDS.toSeconds(nowNanos);
+        if (second != quotesSecond) {
+            quotesSecond = second;
+            quotes.set(0);
+        }
+        return quotes.get() < QUOTES_MAX && quotes.incrementAndGet() <= QUOTES_MAX;
     }
 
     /// Notes that it has answered live traffic, whatever the answer was.

@@ -41,6 +41,9 @@ public final class EndpointHealth {
 
     private final AtomicInteger refusalRate = new AtomicInteger();
 
+    /// Null until it is needed, as only HTTP has answers.
+    private volatile @Nullable RecentAnswers answers;
+
     /// When it was last seen out of rotation; null if it never was.
     private volatile @Nullable Long slowStartNanos;
 
@@ -164,6 +167,15 @@ public final class EndpointHealth {
         if (refused || rate != 0) {
             refusalRate.set(rate + Math.floorDiv((refused ? ALL_REFUSED : 0) - rate, RATE_RESPONSES));
         }
+    }
+
+    RecentAnswers answers() {
+        var known = answers;
+        if (known == null) {
+            known = new RecentAnswers();
+            answers = known;
+        }
+        return known;
     }
 
     void restartSlowStart(long nowNanos) {

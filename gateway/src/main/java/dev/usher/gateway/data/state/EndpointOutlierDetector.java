@@ -2,6 +2,7 @@ package dev.usher.gateway.data.state;
 
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoints of one service of a cluster, in the order of its Directors, and the rules by which they
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// traffic, and the last one never. Endpoints that accept no connection are left out however many they are.
 /// *Confined to one event loop.*
 public final class EndpointOutlierDetector {
+
+    public final PeerComparison peers;
 
     private final ClusterBalancingState cluster;
     private final @Nullable EndpointHealth[] endpoints;
@@ -31,6 +34,8 @@ public final class EndpointOutlierDetector {
             }
         }
         this.endpointCount = count;
+        this.peers =
+                new PeerComparison(Stream.of(endpoints).filter(Objects::nonNull).toList());
     }
 
     /// The endpoint of the Director at `index`, which must have the service.

@@ -69,11 +69,19 @@ public final class InFlightSlot {
     ///
     /// @param failed whether the Director failed the exchange
     public void release(boolean failed) {
+        release(failed, failed);
+    }
+
+    /// The same for an answer, which can fail a request although the Director is not `atFault`, and the reverse.
+    public void release(boolean failed, boolean atFault) {
         if (held) {
             leaveEndpoint();
             held = false;
             director().inFlight.decrementAndGet();
             (failed ? director().failures : director().successes).increment();
+            if (atFault) {
+                director().faults.increment();
+            }
         }
     }
 }

@@ -106,8 +106,8 @@ public final class ListenerTally {
     }
 
     /// Names the Director that was at fault in a trouble that was just counted.
-    public void blame(Trouble trouble, DirectorName director) {
-        addTrouble(trouble, new Trouble.Occurrences(0, 0, null, director, Map.of(), null));
+    public void blame(Trouble trouble, DirectorName director, @Nullable String quote) {
+        addTrouble(trouble, new Trouble.Occurrences(0, 0, null, director, Map.of(), quote));
     }
 
     /// Notes the loss, or the early end, of what is also counted as served.

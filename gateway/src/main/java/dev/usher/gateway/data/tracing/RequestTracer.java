@@ -2,6 +2,7 @@ package dev.usher.gateway.data.tracing;
 
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RequestSpan;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
@@ -107,7 +108,7 @@ public final class RequestTracer implements AutoCloseable {
 
         /// The names without `usher.` are those of OpenTelemetry's semantic conventions.
         @Override
-        public void end(AccessLogEntry exchange) {
+        public void end(AccessLogEntry exchange, ExchangeOutcome outcome) {
             var cause = exchange.cause();
             span.updateName(Objects.requireNonNullElse(exchange.method(), "HTTP"));
             set("http.request.method", exchange.method());
@@ -127,7 +128,12 @@ public final class RequestTracer implements AutoCloseable {
             if (exchange.grpcStatus() != null) {
                 span.setAttribute("rpc.grpc.status_code", exchange.grpcStatus());
             }
-            if (cause != null || exchange.status() >= 500) {
+            boolean serverError = switch (outcome) {
+                case UNSUPPORTED, DEADLINE_EXCEEDED -> true;
+                case THROTTLED, EXHAUSTED -> false;
+                default -> outcome.fault == ExchangeOutcome.Fault.DIRECTOR;
+            };
+            if (cause != null || serverError) {
                 span.setStatus(StatusCode.ERROR, Objects.requireNonNullElse(exchange.detail(), ""));
             }
             span.end();

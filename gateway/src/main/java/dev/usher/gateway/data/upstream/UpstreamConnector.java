@@ -111,6 +111,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             query.reconnectingTo(clusters.reconnectTargets.find(
                     routed, request, service.rotation().cluster(), true));
         }
+        exchange.compareAnswerBy(service.endpoints().peers, owner == null ? query.bindingKey() : 0);
         var choice = service.picker().choose(query);
         exchange.summary().setChoice(choice);
         return choice.picked();

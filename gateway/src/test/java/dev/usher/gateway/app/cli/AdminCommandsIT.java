@@ -318,6 +318,7 @@ class AdminCommandsIT {
                 0,
                 0,
                 0,
+                0,
                 new DirectorRotationStatus(100, null, "", null));
     }
 }

@@ -41,6 +41,7 @@ public final class StubDataPlane implements DataPlaneDirectorStatuses {
                 inFlight.getOrDefault(name, 0),
                 10,
                 1,
+                1,
                 1_800_000_000_000L,
                 new DirectorRotationStatus(100, null, "", null));
     }

@@ -194,6 +194,7 @@ class ConditionTest {
                 words.contains("busy") ? 1 : 0,
                 0,
                 0,
+                0,
                 2,
                 new DirectorRotationStatus(100, null, "", null));
         var step = new RolloutProgress.Step(name, words.contains("step"), "", 3);

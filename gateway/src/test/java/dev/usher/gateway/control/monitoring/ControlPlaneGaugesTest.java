@@ -196,6 +196,7 @@ class ControlPlaneGaugesTest {
                 0,
                 0,
                 0,
+                0,
                 new DirectorRotationStatus(100, null, "", null));
 
         assertThat(ConditionGauges.cause(status)).isEqualTo(cause);

@@ -78,6 +78,7 @@ class LeavingDirectorsTest {
                 0,
                 0,
                 0,
+                0,
                 DirectorRotationStatus.NOT_CHECKED);
     }
 }

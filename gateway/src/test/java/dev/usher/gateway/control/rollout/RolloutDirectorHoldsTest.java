@@ -167,6 +167,7 @@ class RolloutDirectorHoldsTest {
                         0,
                         0,
                         0,
+                        0,
                         new DirectorRotationStatus(100, null, "", null)))
                 .toList();
     }

@@ -120,6 +120,7 @@ public final class SampleFigures {
                 0,
                 0,
                 0,
+                0,
                 new DirectorRotationStatus(reason == null ? 100 : 0, reason, "", null));
     }
 }

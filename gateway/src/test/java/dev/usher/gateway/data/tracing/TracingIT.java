@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.tracing;
 
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
@@ -160,7 +162,7 @@ class TracingIT {
                     0,
                     AccessLogEntry.Timings.NONE,
                     null);
-            IntStream.range(0, requests).forEach(_ -> tracer.start(_ -> null).end(entry));
+            IntStream.range(0, requests).forEach(_ -> tracer.start(_ -> null).end(entry, ExchangeOutcome.ACCEPTED));
             assertThat(count(tracer, "dropped")).isEqualTo(10);
 
             release.countDown();

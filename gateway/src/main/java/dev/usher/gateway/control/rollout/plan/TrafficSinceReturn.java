@@ -2,7 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 /// How a Director and the rest of its cluster have served this gateway since it was last taken out. *Immutable.*
 ///
-/// @param errors exchanges that it failed, or answered with a server error
+/// @param errors exchanges that it failed, or rejected while its peers accepted such requests
 /// @param ejected whether its health checks pass, but live traffic has ejected one of its services
 public record TrafficSinceReturn(long requests, long errors, long otherRequests, long otherErrors, boolean ejected) {
     public static final TrafficSinceReturn NONE = new TrafficSinceReturn(0, 0, 0, 0, false);

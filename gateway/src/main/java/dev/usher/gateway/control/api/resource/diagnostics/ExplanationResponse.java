@@ -32,6 +32,7 @@ record ExplanationResponse(
         @Nullable String certificate,
         @Nullable Integer status,
         @Nullable RejectionCause cause,
+        @Nullable Boolean accepted,
         int retries,
         List<Explanation.StageVerdict> stages,
         List<Choice> directors) {
@@ -61,6 +62,7 @@ record ExplanationResponse(
                 connection == null ? null : connection.certificate(),
                 exchange.status() == 0 ? null : exchange.status(),
                 exchange.cause(),
+                explanation.accepted(),
                 exchange.retries(),
                 explanation.stages(),
                 showDirectors ? directors.toList() : List.of());

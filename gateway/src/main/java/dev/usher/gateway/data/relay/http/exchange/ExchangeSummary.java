@@ -2,6 +2,9 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.ExchangeOutcome.Fate;
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RequestSpan;
 import dev.usher.gateway.core.exchange.RoutedExchange;
@@ -9,6 +12,7 @@ import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
@@ -18,7 +22,7 @@ import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.state.TrafficCounters.Count;
-import java.util.Set;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Timings, byte counts and outcome of one exchange, for metrics and the access log. Its exchange fills in
@@ -26,11 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExchangeSummary {
     /// A method may be as long as the whole head, and thousands are kept for `explain` and in spans.
     private static final int METHOD_LENGTH_MAX = 32;
-
-    /// UNKNOWN, RESOURCE_EXHAUSTED, INTERNAL and UNAVAILABLE.
-    private static final Set<Integer> GRPC_REFUSALS = Set.of(2, 8, 13, 14);
-
-    private static final int GRPC_UNAVAILABLE = 14;
 
     /// The client's address, as reported by trusted proxies.
     IpAddress source;
@@ -92,6 +91,14 @@ public final class ExchangeSummary {
     @Nullable
     ResponseFailure failure;
 
+    /// Whether the complete answer counts against the Director.
+    boolean directorAtFault;
+
+    /// The fields that came with a gRPC status other than OK; else null.
+    @Nullable
+    String grpcErrorFields;
+
+    private @Nullable String quote;
     private @Nullable SpanCounts spans;
     private int retries;
     private long takenBytes;
@@ -161,11 +168,6 @@ public final class ExchangeSummary {
         return more;
     }
 
-    /// A Director may answer before it has got any of the body.
-    public boolean hasBody() {
-        return announcedBody || bytesIn > 0;
-    }
-
     /// Whether its head says that a body or a stream follows.
     public boolean announcesData() {
         return announcesData;
@@ -173,10 +175,6 @@ public final class ExchangeSummary {
 
     public boolean isGrpc() {
         return grpc;
-    }
-
-    public boolean isUpgrade() {
-        return upgrade;
     }
 
     public boolean isCompleted() {
@@ -206,14 +204,63 @@ public final class ExchangeSummary {
         completed = delivered;
     }
 
-    public void setGrpcStatus(int code, boolean withTimeToWait) {
+    /// @param fields the head or the trailer that has the status, in its first `length` bytes
+    public void setGrpcStatus(int code, byte[] fields, int length) {
         grpcStatus = code;
-        namesTimeToWait |= withTimeToWait;
+        if (GrpcStatus.of(code) != GrpcStatus.OK) {
+            grpcErrorFields = new String(fields, 0, length, StandardCharsets.ISO_8859_1);
+            namesTimeToWait |= GrpcFields.waitMillis(grpcErrorFields) >= 0;
+        }
     }
 
-    /// Whether the Director answered a gRPC call with UNAVAILABLE and did not say when to try again.
-    boolean isGrpcUnavailable() {
-        return grpcStatus != null && grpcStatus == GRPC_UNAVAILABLE && !namesTimeToWait;
+    /// @param words cleaned by [AnswerWords]
+    public void setQuote(String words) {
+        quote = words.isEmpty() ? null : words;
+    }
+
+    /// The words of a Director that did not accept the request, if they were sampled.
+    public @Nullable String quote() {
+        return quote;
+    }
+
+    /// By what is known so far.
+    public ExchangeOutcome outcome() {
+        if (cause != null) {
+            return ExchangeOutcome.ofCause(cause, status, completed);
+        }
+        var answer = ExchangeOutcome.ofAnswer(status, grpcStatus, namesTimeToWait);
+        return answer == ExchangeOutcome.ACCEPTED && spans != null && spans.rejected() > 0
+                ? ExchangeOutcome.PARTLY_REJECTED
+                : answer;
+    }
+
+    /// That of its outcome, but a request without a body, as for a browser's icon, has nothing to lose by an answer.
+    public Fate fate() {
+        var outcome = outcome();
+        if (cause != null || outcome == ExchangeOutcome.ABANDONED || grpc || announcedBody || bytesIn > 0) {
+            return outcome.fate;
+        }
+        if (upgrade) {
+            return outcome.fate == Fate.LOST ? Fate.REFUSED : outcome.fate;
+        }
+        return Fate.DELIVERED;
+    }
+
+    /// Whether it is a failure of its cluster. One that its sender has abandoned, or has closed in order, is none.
+    public boolean hasFailed() {
+        if (cause != null) {
+            return !completed;
+        }
+        return switch (outcome().fault) {
+            case NONE -> false;
+            case UNCLEAR -> fate() == Fate.LOST || fate() == Fate.REFUSED;
+            case DIRECTOR -> true;
+        };
+    }
+
+    /// The status of the Director's answer, for people.
+    String describeAnswer() {
+        return grpcErrorFields == null ? "answered " + status : "answered gRPC status " + grpcStatus;
     }
 
     public @Nullable ResponseFailure failure() {
@@ -303,21 +350,11 @@ public final class ExchangeSummary {
     /// An exchange that its client abandoned is neither handed over nor failed.
     void onEnd(long now) {
         endedNanos = now;
-        if (isServerError() || cause != null && !completed) {
+        if (hasFailed()) {
             count(Count.FAILED);
         } else if (completed) {
             count(Count.HANDED_OVER);
         }
-    }
-
-    /// Whether the Director has answered that it is busy or has failed, as opposed to a mistake in the request.
-    boolean isRefusal() {
-        return completed
-                && (status == 429 || status >= 500 || grpcStatus != null && GRPC_REFUSALS.contains(grpcStatus));
-    }
-
-    private boolean isServerError() {
-        return status >= 500 || isGrpcUnavailable();
     }
 
     private void count(Count count) {

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.data.relay.http.message.BodySink;
@@ -11,6 +13,7 @@ import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.state.PeerComparison;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +44,9 @@ public final class HttpExchange extends RelayedExchange {
     private @Nullable SlowClientDetector slowClient;
     private @Nullable OutcomeReporter outcome;
 
-    /// Why the response counts as a failure of the Director; null if it does not.
-    private @Nullable String failureReason;
+    private @Nullable AnswerSample sample;
+    private @Nullable PeerComparison peers;
+    private long bindingKey;
 
     /// Takes over the head that was parsed last.
     public HttpExchange(
@@ -219,14 +223,14 @@ public final class HttpExchange extends RelayedExchange {
         if (outcome != null && LoopMarks.reportsLoop(response)) {
             outcome.onFailed("the request has gone round in a loop");
         }
-        if (response.status > 400 && request.head().directorHost == null) {
-            stages().dispatcher().onRefusalOfSendersHost(this, response.status);
+        if (summary.outcome() != ExchangeOutcome.ACCEPTED) {
+            summary.namesTimeToWait = response.hasField("retry-after");
+            sample = tryQuote() ? new AnswerSample(response, client) : null;
+            if (request.head().directorHost == null) {
+                stages().dispatcher().onRefusalOfSendersHost(this, response.status);
+            }
         }
         request.releaseCopy();
-        summary.namesTimeToWait = response.status >= 500 && response.hasField("retry-after");
-        if (isServerFailure(response.status) && !summary.namesTimeToWait) {
-            failureReason = "answered " + response.status;
-        }
         client.writeResponseHead(response, lengthKnown, responseBytesHere);
     }
 
@@ -235,22 +239,47 @@ public final class HttpExchange extends RelayedExchange {
         summary.onResponseStart(status, now(), request);
     }
 
-    /// 502 to 504 count as failures of the Director; with Retry-After it is only busy, which is neither a
-    /// failure nor a success.
-    private static boolean isServerFailure(int status) {
-        return status >= 502 && status <= 504;
+    @Override
+    public BodySink responseBody() {
+        return sample == null ? client : sample;
+    }
+
+    /// @param key see [PeerComparison#record]
+    public void compareAnswerBy(PeerComparison comparison, long key) {
+        peers = comparison;
+        bindingKey = key;
+    }
+
+    private boolean tryQuote() {
+        return slot != null && slot.director().tryQuote(lastNanos());
+    }
+
+    /// Tells the balancer and the circuit breaker. A busy Director has neither failed nor succeeded, and the same holds
+    /// for a gRPC status, with which a Collector's memory limiter answers.
+    private void recordAnswer() {
+        var answer = summary.outcome();
+        var head = request.head();
+        if (slot != null && peers != null) {
+            long path = HashKeys.of(head.bytes, head.pathStart, head.pathEnd);
+            summary.directorAtFault = peers.record(slot.endpoint(), answer, bindingKey, path, lastNanos());
+        }
+        boolean failed = answer == ExchangeOutcome.FAILED || answer == ExchangeOutcome.UNAVAILABLE;
+        var failure =
+                client.failureOfDirector(failed && summary.grpcErrorFields == null ? summary.describeAnswer() : null);
+        if (failure != null) {
+            reportFailure(failure);
+        } else if (slot != null && !failed && answer != ExchangeOutcome.BUSY) {
+            slot.endpoint().recordSuccess();
+        }
     }
 
     public void onResponseEnd() {
         summary.completed = true;
-        if (slot != null) {
-            slot.endpoint().recordResponse(summary.isRefusal());
-        }
-        failureReason = client.failureOfDirector(failureReason);
-        if (failureReason != null) {
-            reportFailure(failureReason);
-        } else if (slot != null && !isServerFailure(summary.status) && !summary.isGrpcUnavailable()) {
-            slot.endpoint().recordSuccess();
+        recordAnswer();
+        if (summary.grpcErrorFields != null && tryQuote()) {
+            summary.setQuote(AnswerWords.clean(AnswerWords.ofGrpc(summary.grpcErrorFields), this));
+        } else if (sample != null) {
+            summary.setQuote(AnswerWords.clean(sample.words(), this));
         }
         if (outcome != null) {
             outcome.onAnswered();

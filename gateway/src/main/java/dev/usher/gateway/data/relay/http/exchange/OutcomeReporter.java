@@ -4,17 +4,11 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.state.RequestOutcome;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// Reports what a request shows about its service, once for each cluster that it tries. Only a request
 /// whose route has a fallback has one. *Confined to one event loop.*
 final class OutcomeReporter {
-
-    /// UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS.
-    private static final Set<Integer> GRPC_FAILURES = Set.of(2, 4, 13, 14, 15);
-
-    private static final int GRPC_RESOURCE_EXHAUSTED = 8;
 
     /// A stream that has run for so long is served, however it will end.
     private static final long STREAM_NANOS = Duration.ofSeconds(1).toNanos();
@@ -43,17 +37,19 @@ final class OutcomeReporter {
     }
 
     void onAnswered() {
-        int status = summary.status;
-        int grpcStatus = Objects.requireNonNullElse(summary.grpcStatus(), 0);
-        // 501 and 505 find fault with the request.
-        boolean serverError = status >= 500 && status != 501 && status != 505;
-        if (!serverError && !GRPC_FAILURES.contains(grpcStatus)) {
-            boolean busy = status == 429 || grpcStatus == GRPC_RESOURCE_EXHAUSTED;
-            report(busy ? RequestOutcome.THROTTLED : RequestOutcome.ANSWERED, "");
-        } else if (summary.namesTimeToWait) {
-            report(RequestOutcome.THROTTLED, "");
-        } else {
-            report(RequestOutcome.FAILED, serverError ? "answered " + status : "answered gRPC status " + grpcStatus);
+        switch (summary.outcome()) {
+            case THROTTLED, EXHAUSTED, BUSY, BUSY_ERROR -> report(RequestOutcome.THROTTLED, "");
+            case UNAVAILABLE, FAILED, INTERNAL_ERROR, DEADLINE_EXCEEDED, UNANSWERED, BROKEN_STREAM ->
+                report(RequestOutcome.FAILED, summary.describeAnswer());
+            case ACCEPTED,
+                    PARTLY_REJECTED,
+                    REDIRECTED,
+                    REJECTED,
+                    UNSUPPORTED,
+                    REQUEST_TIMEOUT,
+                    INTERRUPTED,
+                    ENDED_BY_GATEWAY,
+                    ABANDONED -> report(RequestOutcome.ANSWERED, "");
         }
     }
 

@@ -9,7 +9,6 @@ import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +77,7 @@ public abstract class OwnRequest implements ClientStream {
 
     @Override
     public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
-        setGrpcStatus(GrpcFields.status(response), () -> GrpcFields.namesTimeToWait(response));
+        setGrpcStatus(GrpcFields.status(response), response.bytes, response.length);
     }
 
     @Override
@@ -88,12 +87,12 @@ public abstract class OwnRequest implements ClientStream {
 
     @Override
     public void end(byte[] trailer) {
-        setGrpcStatus(GrpcFields.status(trailer), () -> GrpcFields.namesTimeToWait(trailer));
+        setGrpcStatus(GrpcFields.status(trailer), trailer, trailer.length);
     }
 
-    private void setGrpcStatus(@Nullable Integer status, BooleanSupplier withTimeToWait) {
+    private void setGrpcStatus(@Nullable Integer status, byte[] fields, int length) {
         if (exchange().summary.isGrpc() && status != null) {
-            exchange().summary.setGrpcStatus(status, status != 0 && withTimeToWait.getAsBoolean());
+            exchange().summary.setGrpcStatus(status, fields, length);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.EchoMethods;
 import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
@@ -113,8 +114,12 @@ public abstract class RelayedExchange {
         return request.head();
     }
 
-    /// Where the Director's stream writes the response's body.
     public ClientStream client() {
+        return client;
+    }
+
+    /// Where the Director's stream writes the response's body.
+    public BodySink responseBody() {
         return client;
     }
 
@@ -418,7 +423,9 @@ public abstract class RelayedExchange {
         stages().recorder().onEnded(summary);
         request.release();
         if (slot != null) {
-            slot.release(directorFailed || summary.isRefusal());
+            slot.release(
+                    directorFailed || summary.cause == null && summary.hasFailed(),
+                    directorFailed || summary.directorAtFault);
         }
     }
 

@@ -5,7 +5,6 @@ import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
@@ -60,20 +59,6 @@ public final class GrpcFields {
             start++;
         }
         return null;
-    }
-
-    /// Whether a response that consists of its head says when to try again.
-    public static boolean namesTimeToWait(HttpHead response) {
-        return namesTimeToWait(new String(response.bytes, 0, response.length, StandardCharsets.ISO_8859_1));
-    }
-
-    /// Whether a trailer says when to try again.
-    public static boolean namesTimeToWait(byte[] trailer) {
-        return namesTimeToWait(new String(trailer, StandardCharsets.ISO_8859_1));
-    }
-
-    private static boolean namesTimeToWait(String lines) {
-        return waitMillis(lines) >= 0;
     }
 
     /// How long these fields ask the client to wait; negative if they do not say.

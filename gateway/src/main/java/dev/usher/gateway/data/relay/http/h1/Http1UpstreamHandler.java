@@ -272,7 +272,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     }
 
     private void relayBody(ByteBuf in, ProxiedMessageBody body, HttpExchange exchange) {
-        switch (body.relay(in, exchange.client())) {
+        switch (body.relay(in, exchange.responseBody())) {
             case INCOMPLETE -> {}
             case COMPLETE -> {
                 responseComplete = true;

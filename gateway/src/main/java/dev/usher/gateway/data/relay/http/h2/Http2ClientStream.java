@@ -303,7 +303,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
         var grpcStatus = grpc ? GrpcFields.status(response) : null;
         if (grpcStatus != null && exchange != null) {
-            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.namesTimeToWait(response));
+            exchange.summary().setGrpcStatus(grpcStatus, response.bytes, response.length);
         }
     }
 
@@ -406,7 +406,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     public void end(byte[] trailer) {
         var grpcStatus = grpc ? GrpcFields.status(trailer) : null;
         if (grpcStatus != null && exchange != null) {
-            exchange.summary().setGrpcStatus(grpcStatus, grpcStatus != 0 && GrpcFields.namesTimeToWait(trailer));
+            exchange.summary().setGrpcStatus(grpcStatus, trailer, trailer.length);
         }
         sendEnd(trailer);
     }

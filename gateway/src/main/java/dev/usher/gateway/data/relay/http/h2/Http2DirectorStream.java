@@ -107,7 +107,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         }
         var current = exchange;
         if (current != null) {
-            current.client().write(in, count);
+            current.responseBody().write(in, count);
             upstream.flushLater(current);
         }
     }

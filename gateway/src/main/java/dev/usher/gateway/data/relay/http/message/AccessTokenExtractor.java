@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.relay.http.message;
 
 import dev.usher.gateway.core.exchange.PresentedToken;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -139,8 +141,22 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         }
     }
 
+    interface Mask {
+        void hide(byte[] token, int from, int length);
+    }
+
+    /// What [#showAll] shows.
+    public static List<String> allTokens(HttpHead head, @Nullable String tokenHeader) {
+        var tokens = new ArrayList<String>();
+        showAll(
+                head,
+                tokenHeader,
+                (token, from, length) -> tokens.add(new String(token, from, length, StandardCharsets.ISO_8859_1)));
+        return tokens;
+    }
+
     /// Shows `mask` every token of the request, valid or not, in each form in which it could be valid.
-    static void showAll(HttpHead head, @Nullable String tokenHeader, TokenMask mask) {
+    static void showAll(HttpHead head, @Nullable String tokenHeader, Mask mask) {
         var reader = new AccessTokenExtractor();
         reader.listenersHeader = tokenHeader;
         for (int i = 0; i < head.fieldCount; i++) {

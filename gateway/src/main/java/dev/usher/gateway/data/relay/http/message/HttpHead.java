@@ -37,7 +37,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     public int methodStart;
     public int methodEnd;
     public int pathStart;
-    int pathEnd;
+    public int pathEnd;
 
     /// End of the query; that of the path when there is none.
     public int queryEnd;

@@ -70,11 +70,6 @@ public final class RpcStatus {
         return bytes.toByteArray();
     }
 
-    /// The message of a Director's `google.rpc.Status`.
-    public static String message(byte[] status) throws IOException {
-        return ByteString.copyFrom(values(status, 2)).toStringUtf8();
-    }
-
     /// The delay in the `RetryInfo` of a Director's `google.rpc.Status`; negative if it has none or cannot be read.
     public static long waitMillis(byte[] status) {
         try {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The path and the id of a request for logs, `explain` and spans, with `*` for each character of a token.
 /// *Confined to one event loop.*
-public final class TokenMask {
+public final class TokenMask implements AccessTokenExtractor.Mask {
     /// Longer paths are cut, as `explain` keeps thousands of them. The access log shows less.
     private static final int PATH_MAX = 2_100;
 
@@ -35,9 +35,13 @@ public final class TokenMask {
         return text(head.requestIdStart, head.requestIdEnd);
     }
 
-    /// A token that the gateway has made is known by its form, also if no header has it.
     private String text(int start, int end) {
-        var text = new String(masked == null ? head.bytes : masked, start, end - start, StandardCharsets.ISO_8859_1);
+        return withoutOwnTokens(
+                new String(masked == null ? head.bytes : masked, start, end - start, StandardCharsets.ISO_8859_1));
+    }
+
+    /// A token that the gateway has made is known by its form, also if no header has it.
+    public static String withoutOwnTokens(String text) {
         return text.contains("usher_")
                 ? CredentialRemover.USHER_TOKEN
                         .matcher(text)
@@ -45,7 +49,8 @@ public final class TokenMask {
                 : text;
     }
 
-    void hide(byte[] token, int from, int length) {
+    @Override
+    public void hide(byte[] token, int from, int length) {
         hideIn(head.pathStart, pathEnd, token, from, length);
         // A generated id stands after the message.
         if (head.requestIdStart < head.length) {

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.relay.http.traces;
 
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.BodySink;
@@ -45,25 +47,21 @@ record DirectorAnswer(
         REFUSED
     }
 
+    /// [ExchangeOutcome#UNAVAILABLE] is throttling here, as a Collector's memory limiter answers so.
     Meaning meaning() {
-        if (grpcStatus != null) {
-            return switch (grpcStatus) {
-                case 0 -> Meaning.ACCEPTED;
-                // UNAVAILABLE
-                case 14 -> Meaning.THROTTLED;
-                // RESOURCE_EXHAUSTED
-                case 8 -> namesTimeToWait ? Meaning.THROTTLED : Meaning.REFUSED;
-                // CANCELLED, DEADLINE_EXCEEDED, ABORTED, OUT_OF_RANGE, DATA_LOSS
-                case 1, 4, 10, 11, 15 -> Meaning.FAILED;
-                // UNKNOWN, INTERNAL
-                case 2, 13 -> Meaning.ERROR;
-                default -> Meaning.REFUSED;
-            };
-        }
-        return switch (head.status) {
-            case 429, 503 -> Meaning.THROTTLED;
-            case 408, 502, 504 -> Meaning.FAILED;
-            default -> head.status < 300 ? Meaning.ACCEPTED : head.status >= 500 ? Meaning.ERROR : Meaning.REFUSED;
+        return switch (ExchangeOutcome.ofAnswer(head.status, grpcStatus, namesTimeToWait)) {
+            case ACCEPTED, PARTLY_REJECTED -> Meaning.ACCEPTED;
+            case THROTTLED, BUSY, UNAVAILABLE -> Meaning.THROTTLED;
+            case FAILED,
+                    REQUEST_TIMEOUT,
+                    DEADLINE_EXCEEDED,
+                    INTERRUPTED,
+                    UNANSWERED,
+                    BROKEN_STREAM,
+                    ENDED_BY_GATEWAY,
+                    ABANDONED -> Meaning.FAILED;
+            case INTERNAL_ERROR, BUSY_ERROR, UNSUPPORTED -> Meaning.ERROR;
+            case REJECTED, REDIRECTED, EXHAUSTED -> Meaning.REFUSED;
         };
     }
 
@@ -76,8 +74,9 @@ record DirectorAnswer(
         return "answered " + (grpcStatus == null ? Integer.toString(head.status) : "gRPC status " + grpcStatus);
     }
 
-    String describeWithReason() {
-        return describe() + AnswerReason.suffix(AnswerReason.of(this));
+    /// Not yet cleaned by [AnswerWords#clean].
+    String words() {
+        return grpcStatus == null ? AnswerWords.ofBody(head, body) : AnswerWords.ofGrpc(fields());
     }
 
     /// How long the Director asks senders to wait; negative if it does not say.

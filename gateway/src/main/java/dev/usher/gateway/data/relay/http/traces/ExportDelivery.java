@@ -237,9 +237,8 @@ final class ExportDelivery {
             outcome.onPossiblyDuplicated(request.spans.count());
         }
         var cause = Objects.requireNonNullElse(summary.cause(), RejectionCause.DIRECTOR_RESET);
-        var detail = answer == null
-                ? Objects.requireNonNullElse(summary.detail(), cause.code())
-                : answer.describeWithReason();
+        var detail =
+                answer == null ? Objects.requireNonNullElse(summary.detail(), cause.code()) : outcome.describe(answer);
         if (goesOn) {
             outcome.onSentAgain(Objects.requireNonNull(request.owner), detail);
         } else {

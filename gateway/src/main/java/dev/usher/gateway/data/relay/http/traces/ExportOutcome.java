@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.otlp.ExportResponses;
 import dev.usher.gateway.data.otlp.TracePart;
+import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
@@ -75,13 +76,13 @@ final class ExportOutcome {
                     director,
                     answer,
                     RejectionCause.DIRECTOR_RESET,
-                    "answered with partial_success" + AnswerReason.suffix(responses.message()));
+                    "answered with partial_success" + quote(responses.message()));
         }
     }
 
     void onRefused(int count, DirectorAnswer answer, @Nullable DirectorRuntimeState director) {
         rejected += count;
-        var detail = answer.describeWithReason();
+        var detail = describe(answer);
         responses.addRejected(count, "a Director " + detail);
         refusal = unreadable == null
                 ? new Problem(director, answer, RejectionCause.DIRECTOR_RESET, detail)
@@ -94,8 +95,18 @@ final class ExportOutcome {
         var earlier = undelivered == null ? null : undelivered.answer;
         long now = exchange.epochMillis();
         if (earlier == null || answer.waitMillis(now) > earlier.waitMillis(now)) {
-            undelivered = new Problem(director, answer, RejectionCause.OVERLOADED, answer.describeWithReason());
+            undelivered = new Problem(director, answer, RejectionCause.OVERLOADED, describe(answer));
         }
+    }
+
+    String describe(DirectorAnswer answer) {
+        return answer.describe() + quote(answer.words());
+    }
+
+    /// Behind a colon; empty for no words.
+    private String quote(String words) {
+        var line = AnswerWords.clean(words, exchange);
+        return line.isEmpty() ? "" : ": " + line;
     }
 
     void onUndelivered(RejectionCause cause, String detail, @Nullable DirectorRuntimeState director) {
@@ -123,6 +134,12 @@ final class ExportOutcome {
             summary.setDetail((unreadable == null ? split : "not split: " + unreadable.detail) + lastRetry);
         } else {
             summary.setDirector(problem.director);
+            if (problem.answer != null) {
+                var words = problem.answer.meaning() == DirectorAnswer.Meaning.ACCEPTED
+                        ? responses.message()
+                        : problem.answer.words();
+                summary.setQuote(AnswerWords.clean(words, exchange));
+            }
             summary.setDetail(
                     parts == 0 ? problem.detail : split + ", " + (spans - delivered) + " not taken: " + problem.detail);
         }

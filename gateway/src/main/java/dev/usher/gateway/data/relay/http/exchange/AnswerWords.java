@@ -1,0 +1,152 @@
+package dev.usher.gateway.data.relay.http.exchange;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.otlp.ExportResponses;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.TokenMask;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/// The words with which a Director explains an answer, as one short line without secrets. *Stateless.*
+public final class AnswerWords {
+    /// So much of a body is read.
+    static final int BODY_BYTES_MAX = 2048;
+
+    private static final int CHARACTERS_MAX = 200;
+
+    /// Any so many characters of a secret are masked, so that one which is cut or partly escaped does not show.
+    private static final int SECRET_PART = 8;
+
+    private static final int STATUS_MESSAGE_TAG = 2 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private static final Pattern NOT_PRINTABLE = Pattern.compile("[\\p{C}\\p{Z}]+");
+    private static final Pattern GRPC_MESSAGE =
+            Pattern.compile("(?mdi)^grpc-message: ?([^\\r\\n]{0," + BODY_BYTES_MAX + "})");
+    private static final Pattern SCHEME = Pattern.compile("^[A-Za-z-]+ +");
+
+    private AnswerWords() {}
+
+    /// The `grpc-message` among these fields; empty if there is none.
+    public static String ofGrpc(String fields) {
+        var found = GRPC_MESSAGE.matcher(fields);
+        var text = found.find() ? found.group(1) : "";
+        try {
+            return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
+        } catch (IllegalArgumentException _) {
+            return text;
+        }
+    }
+
+    /// The message of a `google.rpc.Status`, or else the text.
+    ///
+    /// @param body may lack its end
+    public static String ofBody(HttpHead response, byte[] body) {
+        var encoding = field(response, "content-encoding").toLowerCase(Locale.ROOT);
+        var plain = switch (encoding) {
+            case "", "identity" -> body;
+            case "gzip" -> inflate(body);
+            default -> new byte[0];
+        };
+        var text = new String(plain, UTF_8);
+        var format = ExportFormat.ofContentType(field(response, "content-type"));
+        try {
+            return format == ExportFormat.PROTOBUF
+                    ? statusMessage(plain)
+                    : format == ExportFormat.JSON ? ExportResponses.jsonMessage(text) : text;
+        } catch (IOException _) {
+            return text;
+        }
+    }
+
+    /// The start of `words` as one line, with `*` for each character of a credential of `exchange`.
+    public static String clean(String words, RelayedExchange exchange) {
+        var secrets = new ArrayList<>(AccessTokenExtractor.allTokens(
+                exchange.requestHead(), exchange.context.settings().http().tokenHeader()));
+        var headers = exchange.authenticated().routed().headers();
+        headers.fixed().forEach((name, value) -> {
+            if (headers.secret().contains(name) || name.equalsIgnoreCase("authorization")) {
+                secrets.addAll(formsOf(value.reveal()));
+            }
+        });
+        return clean(words, secrets);
+    }
+
+    static String clean(String words, List<String> secrets) {
+        var line = NOT_PRINTABLE
+                .matcher(start(words, BODY_BYTES_MAX))
+                .replaceAll(" ")
+                .strip();
+        var text = start(TokenMask.withoutOwnTokens(line), CHARACTERS_MAX + SECRET_PART);
+        var masked = text.toCharArray();
+        for (var secret : secrets) {
+            int length = Math.min(SECRET_PART, secret.length());
+            var known = start(secret, BODY_BYTES_MAX);
+            for (int i = 0; i + length <= text.length(); i++) {
+                if (known.contains(text.substring(i, i + length))) {
+                    Arrays.fill(masked, i, i + length, '*');
+                }
+            }
+        }
+        return start(new String(masked), CHARACTERS_MAX);
+    }
+
+    /// A header's value without its scheme, and the password in it.
+    static List<String> formsOf(String value) {
+        var credential = SCHEME.matcher(value).replaceFirst("");
+        try {
+            var decoded = new String(Base64.getDecoder().decode(credential), UTF_8);
+            return List.of(value, credential, decoded.substring(decoded.indexOf(':') + 1));
+        } catch (IllegalArgumentException _) {
+            return List.of(value, credential);
+        }
+    }
+
+    private static String start(String text, int characters) {
+        return text.length() <= characters
+                ? text
+                : text.substring(
+                        0, text.offsetByCodePoints(0, Math.min(characters, text.codePointCount(0, text.length()))));
+    }
+
+    private static String field(HttpHead head, String name) {
+        int index = head.indexOf(name, 0);
+        return index < 0 ? "" : head.value(index);
+    }
+
+    private static String statusMessage(byte[] status) throws IOException {
+        var in = CodedInputStream.newInstance(status);
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (tag == STATUS_MESSAGE_TAG) {
+                int length = in.readRawVarint32();
+                return new String(
+                        status,
+                        in.getTotalBytesRead(),
+                        Math.clamp(length, 0, status.length - in.getTotalBytesRead()),
+                        UTF_8);
+            }
+            in.skipField(tag);
+        }
+        return "";
+    }
+
+    private static byte[] inflate(byte[] body) {
+        var plain = new byte[BODY_BYTES_MAX];
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(body), BODY_BYTES_MAX)) {
+            return Arrays.copyOf(plain, Math.max(0, in.read(plain)));
+        } catch (IOException _) {
+            return new byte[0];
+        }
+    }
+}
