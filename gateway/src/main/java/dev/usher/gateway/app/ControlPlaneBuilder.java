@@ -112,8 +112,8 @@ final class ControlPlaneBuilder {
         holds.start(timers);
         publisher.start(timers);
         dataPlane.rebalancer().start(timers);
-        dataPlane.trafficRecorder().start(timers);
-        dataPlane.overview().start(timers);
+
+        dataPlane.startSampler(timers);
         if (stored != null) {
             new RebalanceRequestBroadcaster(stored.store(), ticker, dataPlane.rebalancer()::request).start(timers);
         }

@@ -6,10 +6,10 @@ import dev.usher.gateway.app.reload.DataPlaneListeners;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.ingress.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.DataPlane;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -161,7 +161,7 @@ final class GracefulShutdown {
                         .join())
                 .append(')');
         meters.messageCounters().forEach((listener, counters) -> {
-            long waiting = counters.ledger.balance().waiting();
+            long waiting = counters.balance().waiting();
             if (waiting > 0) {
                 text.append(", and for a Director to take ")
                         .append(TrafficUnit.MESSAGES.of(waiting))
@@ -174,15 +174,15 @@ final class GracefulShutdown {
 
     /// Empty if nothing was lost.
     private static String describe(LostMessages lost) {
-        long dropped = sum(lost, Outcome.DROPPED);
-        long unconfirmed = sum(lost, Outcome.POSSIBLY_LOST);
+        long dropped = sum(lost, Count.DROPPED);
+        long unconfirmed = sum(lost, Count.POSSIBLY_LOST);
         return dropped + unconfirmed == 0
                 ? ""
                 : ", %s messages given up (%s dropped, %s possibly lost)"
                         .formatted(dropped + unconfirmed, dropped, unconfirmed);
     }
 
-    private static long sum(LostMessages lost, Outcome outcome) {
+    private static long sum(LostMessages lost, Count outcome) {
         return lost.counts().entrySet().stream()
                 .filter(count -> count.getKey().outcome() == outcome)
                 .mapToLong(Map.Entry::getValue)

@@ -4,7 +4,7 @@ import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.condition.ClusterConditionRules;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.observability.ExchangeMeters;
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,6 +57,9 @@ final class ExportedNames {
         Stream.of(Finding.Severity.values())
                 .forEach(each -> add("usher_findings", "severity", RecordEncoder.code(each)));
         ExchangeMeters.GRPC_STATUSES.forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));
+        Stream.of(GrpcStatus.values())
+                .map(GrpcStatus::name)
+                .forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));
         add("usher_director_condition", "cause", "timeout");
     }
 

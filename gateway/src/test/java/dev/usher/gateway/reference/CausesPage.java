@@ -3,7 +3,7 @@ package dev.usher.gateway.reference;
 import static dev.usher.gateway.reference.MarkdownPage.code;
 import static dev.usher.gateway.reference.MarkdownPage.link;
 
-import dev.usher.gateway.data.observability.ExchangeMeters;
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.upgrade.surface.SurfaceList;
 import java.util.List;
 import java.util.TreeSet;
@@ -44,7 +44,7 @@ record CausesPage(SurfaceList causes, PageNotes notes) {
             case "HTTP" -> status.equals("0") ? "closed" : status + withHint(cause, "retry_after", ", Retry-After");
             case "gRPC" -> {
                 var number = causes.value(cause, "grpc");
-                yield number + " " + ExchangeMeters.GRPC_STATUSES.get(Integer.parseInt(number))
+                yield number + " " + GrpcStatus.of(Integer.parseInt(number))
                         + withHint(cause, "retry_info", ", RetryInfo");
             }
             case "WebSocket" -> causes.value(cause, "websocket");

@@ -20,6 +20,8 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.LedgerBalance;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.drain.DirectorDrainer;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.DataPlaneOptions;
@@ -31,14 +33,12 @@ import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
 import dev.usher.gateway.data.spool.SpoolOwner;
-import dev.usher.gateway.data.state.DeviceAccounts;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.EndpointFailureListener;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.tls.CertificateLoadException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -361,12 +361,12 @@ public final class TestGateway implements AutoCloseable {
     }
 
     /// How many messages of a TCP or UDP listener had this outcome.
-    public long messages(MessageCounters.Outcome outcome) {
-        return meters.listener(LISTENER).messages().of(outcome).sum();
+    public long messages(Count outcome) {
+        return meters.listener(LISTENER).messages().total(outcome);
     }
 
     public LedgerBalance ledger() {
-        return meters.listener(LISTENER).messages().ledger.balance();
+        return meters.listener(LISTENER).messages().balance();
     }
 
     /// All metrics in Prometheus text format.

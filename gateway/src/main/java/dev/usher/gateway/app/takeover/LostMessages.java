@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.takeover;
 
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -13,14 +13,14 @@ import java.util.Map;
 /// so it passes those since its last scrape to its successor. *Immutable.*
 public record LostMessages(Map<Counter, Long> counts) {
 
-    public record Counter(ListenerName listener, Outcome outcome) {}
+    public record Counter(ListenerName listener, Count outcome) {}
 
     /// The counts since the start of the process.
     public static LostMessages read(GatewayMeters meters) {
         var counts = new HashMap<Counter, Long>();
         meters.messageCounters().forEach((listener, counters) -> {
-            for (var outcome : List.of(Outcome.DROPPED, Outcome.POSSIBLY_LOST, Outcome.POSSIBLY_DUPLICATED)) {
-                counts.put(new Counter(listener, outcome), counters.of(outcome).sum());
+            for (var outcome : List.of(Count.DROPPED, Count.POSSIBLY_LOST, Count.POSSIBLY_DUPLICATED)) {
+                counts.put(new Counter(listener, outcome), counters.total(outcome));
             }
         });
         return new LostMessages(counts);
@@ -34,8 +34,8 @@ public record LostMessages(Map<Counter, Long> counts) {
     }
 
     public void addTo(GatewayMeters meters) {
-        counts.forEach((counter, count) ->
-                meters.listener(counter.listener).messages().of(counter.outcome).add(count));
+        counts.forEach(
+                (counter, count) -> meters.listener(counter.listener).messages().inherit(counter.outcome, count));
     }
 
     JsonObject toJson() {
@@ -52,7 +52,7 @@ public record LostMessages(Map<Counter, Long> counts) {
             var entry = lost.getJsonObject(i);
             counts.put(
                     new Counter(
-                            new ListenerName(entry.getString("listener")), Outcome.valueOf(entry.getString("outcome"))),
+                            new ListenerName(entry.getString("listener")), Count.valueOf(entry.getString("outcome"))),
                     entry.getLong("count"));
         }
         return new LostMessages(counts);

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
+import org.jspecify.annotations.Nullable;
 
 /// Fills a [SyslogBacklog], and is told what that does. *Confined to one event loop.*
 public interface BacklogOwner {
@@ -21,6 +22,11 @@ public interface BacklogOwner {
 
     default Feed feed() {
         return Feed.CONNECTION;
+    }
+
+    /// The Device of all its messages; null if there may be several.
+    default @Nullable IpAddress source() {
+        return null;
     }
 
     default BatchOrigins origins() {

@@ -5,8 +5,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +29,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
     private final DatagramOutlet outlet;
     private final DatagramQueue queue;
     private final Overflow overflow;
+    private final @Nullable IpAddress onlySource;
     private final Runnable onEndOfRound = this::onEndOfRound;
     private final Supplier<List<SpoolBatch>> neededTemplates;
 
@@ -56,6 +55,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         this.shared = shared;
         this.outlet = outlet;
         this.queue = queue;
+        this.onlySource = source;
         this.overflow = shared.policy.overflows.of(source);
         this.neededTemplates = outlet::neededTemplates;
     }
@@ -85,7 +85,11 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         if (isPaced()) {
             shared.turns.onAppended();
         }
-        return queue.append(length, overflow.isDurable() ? source : DatagramSource.UNKNOWN);
+        var out = queue.append(length, overflow.isDurable() ? source : DatagramSource.UNKNOWN);
+        if (onlySource == null) {
+            queue.noteSender(source.origin().source());
+        }
+        return out;
     }
 
     private boolean hasRoom(int length) {
@@ -167,7 +171,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         if (overflow.isDurable()) {
             outlet.suspend();
         } else {
-            drop(1);
+            drop(1, RejectionCause.DIRECTOR_CONNECT_FAILED);
             outlet.onRejected();
         }
     }
@@ -190,18 +194,19 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
             rest -= batch;
         }
         onShrunk(before);
-        entry.accounting.move(Place.MEMORY, Place.DIRECTOR, count);
-        entry.accounting.count(Outcome.RELAYED, count - again);
-        entry.accounting.count(Outcome.POSSIBLY_DUPLICATED, again);
+        entry.accounting.onSettled(count);
+        entry.accounting.onWritten(endpoint.director(), count - again, false);
+        entry.accounting.onWritten(endpoint.director(), again, true);
     }
 
     private Sent sentTo(EndpointHealth endpoint) {
         reportSettled();
         if (sent == null
                 || !sent.entry.endpoint.equals(endpoint)
-                || !sent.entry.accounting.cluster().equals(directors())) {
+                || !sent.entry.accounting.route().equals(directors())) {
             sent = new Sent(
-                    shared.unread.ofDatagrams(endpoint, shared.accounting(directors()), shared.policy.copies),
+                    shared.unread.ofDatagrams(
+                            endpoint, shared.accounting(directors()), directors(), shared.policy.copies),
                     new RecentMessages());
         }
         return sent;
@@ -210,7 +215,11 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
     private void reportSettled() {
         if (sent != null && sent.entry.state() != UnreadLedger.State.IN_DOUBT) {
             if (sent.entry.state() == UnreadLedger.State.FAILED && sent.entry.copies.equals(UnreadCopies.NONE)) {
-                outlet.onPossiblyLost(sent.own.count(sent.entry.step()));
+                long own = sent.own.count(sent.entry.step());
+                outlet.onPossiblyLost(own);
+                if (onlySource != null) {
+                    sent.entry.accounting.onShareOfPossiblyLost(own, onlySource);
+                }
             }
             sent = null;
         }
@@ -314,7 +323,7 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
     public long giveUp() {
         int count = queue.size();
         if (count > 0) {
-            drop(count);
+            drop(count, outlet.dropCause());
             outlet.onDropped(count);
         }
         return count;
@@ -325,9 +334,15 @@ public final class DatagramBacklog implements Backlog, PacedTurns.Sender {
         remove(queue.size());
     }
 
-    private void drop(int count) {
+    private void drop(int count, RejectionCause cause) {
+        if (onlySource == null) {
+            for (int i = 0; i < count; i++) {
+                shared.countDropped(directors(), cause, 1, queue.sender(i));
+            }
+        } else {
+            shared.countDropped(directors(), cause, count, onlySource);
+        }
         remove(count);
-        shared.countDropped(directors(), count);
     }
 
     private void remove(int count) {

@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.TrafficCounter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +18,7 @@ public final class DatagramBacklogs {
 
     public final DeliveryLoop loop;
     public final UnreadLedger unread;
-    public final MessageCounters messages;
+    private final ListenerCounts messages;
 
     final DatagramPolicy policy;
     final PacedTurns turns;
@@ -28,12 +30,12 @@ public final class DatagramBacklogs {
     private long waitingBytes;
     private boolean closing;
 
-    public DatagramBacklogs(DatagramPolicy policy, int queueBytes, MessageCounters messages, DeliveryLoop loop) {
+    public DatagramBacklogs(DatagramPolicy policy, int queueBytes, ListenerCounts messages, DeliveryLoop loop) {
         this(policy, queueBytes, messages, loop, new UnreadLedger((_, _) -> {}));
     }
 
     private DatagramBacklogs(
-            DatagramPolicy policy, int queueBytes, MessageCounters messages, DeliveryLoop loop, UnreadLedger unread) {
+            DatagramPolicy policy, int queueBytes, ListenerCounts messages, DeliveryLoop loop, UnreadLedger unread) {
         this.policy = policy;
         this.queueBytes = queueBytes;
         this.messages = messages;
@@ -49,8 +51,8 @@ public final class DatagramBacklogs {
         return new DatagramBacklogs(other, queueBytes, messages, loop, unread);
     }
 
-    public MessageAccounting accounting(DirectorSelector directors) {
-        return new MessageAccounting(messages, directors, policy.home);
+    public TrafficCounter accounting(DirectorSelector directors) {
+        return new TrafficCounter(messages, directors, policy.replays);
     }
 
     /// @param count enters what a session has got in this round in the ledger; it runs before any of that moves on
@@ -64,9 +66,9 @@ public final class DatagramBacklogs {
     }
 
     /// Counts received datagrams that are given up.
-    public void countDropped(DirectorSelector directors, int datagrams) {
+    public void countDropped(DirectorSelector directors, RejectionCause cause, int datagrams, IpAddress sender) {
         countReceived();
-        accounting(directors).count(Outcome.DROPPED, datagrams);
+        accounting(directors).onDropped(cause, datagrams, sender);
     }
 
     void flushLater(Runnable flush) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.List;
@@ -47,6 +48,9 @@ public interface DatagramOutlet {
 
     /// Called before the first datagram leaves `queue`, wherever it goes.
     void onRemoving(DatagramQueue queue);
+
+    /// Why its waiting datagrams would be given up now.
+    RejectionCause dropCause();
 
     /// Logs datagrams that were given up while they waited.
     void onDropped(int datagrams);

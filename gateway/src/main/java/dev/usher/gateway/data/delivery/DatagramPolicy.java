@@ -3,19 +3,19 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// All that differs between the backlogs of a UDP listener with or without a spool, of a copy, and of a replay.
 /// *Confined to one event loop.*
 public final class DatagramPolicy {
-    final Place home;
+    final boolean replays;
     final DatagramHeapBudget heap;
     final Overflows overflows;
-    final Function<MessageAccounting, UnreadCopies> copies;
+    final BiFunction<TrafficCounter, DirectorSelector, UnreadCopies> copies;
 
     interface Overflows {
         /// @param source null for a backlog that sources share
@@ -23,11 +23,11 @@ public final class DatagramPolicy {
     }
 
     DatagramPolicy(
-            Place home,
+            boolean replays,
             DatagramHeapBudget heap,
             Overflows overflows,
-            Function<MessageAccounting, UnreadCopies> copies) {
-        this.home = home;
+            BiFunction<TrafficCounter, DirectorSelector, UnreadCopies> copies) {
+        this.replays = replays;
         this.heap = heap;
         this.overflows = overflows;
         this.copies = copies;
@@ -40,7 +40,7 @@ public final class DatagramPolicy {
             return dropping(DatagramHeapBudget.WAITING, new Overflow.Drop(timeout, timeout));
         }
         return new DatagramPolicy(
-                Place.MEMORY,
+                false,
                 DatagramHeapBudget.WAITING,
                 source -> new SpoolOverflow(spool, source, SpoolTurn.ALONE, timeout),
                 new SentDatagrams(spool, settings.queueBytes(), ticker)::newCopies);
@@ -52,6 +52,6 @@ public final class DatagramPolicy {
     }
 
     private static DatagramPolicy dropping(DatagramHeapBudget heap, Overflow overflow) {
-        return new DatagramPolicy(Place.MEMORY, heap, _ -> overflow, _ -> UnreadCopies.NONE);
+        return new DatagramPolicy(false, heap, _ -> overflow, (_, _) -> UnreadCopies.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import io.netty.buffer.ByteBuf;
@@ -19,6 +20,7 @@ public final class DatagramQueue {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int[] NO_LENGTHS = {};
     private static final DatagramSource[] NO_SOURCES = {};
+    private static final long[] NO_SENDERS = {};
 
     /// Null if the datagrams are sent as they are.
     public final @Nullable Rewriter rewriter;
@@ -26,6 +28,10 @@ public final class DatagramQueue {
     private final ByteBuf bytes = new UnpooledHeapByteBuf(UnpooledByteBufAllocator.DEFAULT, 0, Integer.MAX_VALUE);
     private int[] lengths = NO_LENGTHS;
     private DatagramSource[] sources = NO_SOURCES;
+
+    /// The two halves of each sender's address, if sources share the queue. They are no objects, as they may be forged.
+    private long[] senders = NO_SENDERS;
+
     private int head;
     private int tail;
 
@@ -64,6 +70,9 @@ public final class DatagramQueue {
         if (head > size()) {
             System.arraycopy(lengths, head, lengths, 0, size());
             System.arraycopy(sources, head, sources, 0, size());
+            if (senders.length > 0) {
+                System.arraycopy(senders, 2 * head, senders, 0, 2 * size());
+            }
             tail -= head;
             head = 0;
             bytes.discardReadBytes();
@@ -75,6 +84,19 @@ public final class DatagramQueue {
         sources[tail] = source;
         lengths[tail++] = length;
         return bytes.ensureWritable(length);
+    }
+
+    /// To be called after each [#append], or after none.
+    void noteSender(IpAddress sender) {
+        if (senders.length < 2 * lengths.length) {
+            senders = Arrays.copyOf(senders, 2 * lengths.length);
+        }
+        senders[2 * tail - 2] = sender.high();
+        senders[2 * tail - 1] = sender.low();
+    }
+
+    IpAddress sender(int index) {
+        return new IpAddress(senders[2 * (head + index)], senders[2 * (head + index) + 1]);
     }
 
     public void removeFirst() {
@@ -95,6 +117,7 @@ public final class DatagramQueue {
         if (isEmpty() && lengths.length > 0) {
             lengths = NO_LENGTHS;
             sources = NO_SOURCES;
+            senders = NO_SENDERS;
             bytes.capacity(0);
         }
     }

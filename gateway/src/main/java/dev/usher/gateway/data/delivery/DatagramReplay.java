@@ -4,7 +4,6 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
@@ -70,7 +69,7 @@ public final class DatagramReplay extends Replay {
         super(reader, live.loop.ticker);
         this.unread = new ReplayedDatagrams(live.loop, this::rewind);
         this.backlogs = live.beside(
-                new DatagramPolicy(Place.SPOOL, DatagramHeapBudget.WAITING, _ -> overflow, _ -> unread.newCopies()));
+                new DatagramPolicy(true, DatagramHeapBudget.WAITING, _ -> overflow, (_, _) -> unread.newCopies()));
         this.sessions = sessions.apply(backlogs);
         this.allUpNanos = ticker.nanos();
         this.pace = new ReplayPace(reader.queue.appendedMessages(), allUpNanos);

@@ -2,19 +2,16 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.CountedRoute;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.TrafficCounters;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The Directors of one service of a cluster, as the current snapshot has them. *Confined to one event loop.*
-public interface DirectorSelector {
-    /// The route that leads to these Directors.
-    RoutedExchange routed();
+public interface DirectorSelector extends CountedRoute {
 
     /// One that stays with the present service, also if this one gets another route.
     DirectorSelector copy();
@@ -65,7 +62,4 @@ public interface DirectorSelector {
 
     /// Why nothing can be picked.
     RejectionCause noDirectorCause();
-
-    /// Adds to the ledger of the cluster.
-    void count(TrafficCounters.Count count, long amount);
 }

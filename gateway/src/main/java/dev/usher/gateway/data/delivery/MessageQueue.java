@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
-import dev.usher.gateway.data.state.MessageLedger.Place;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The messages of one [SyslogBacklog], from their arrival until a Director has confirmed them.
 ///
@@ -20,8 +23,9 @@ public final class MessageQueue {
     private static final int BATCH_BYTES_MAX = 64 << 10;
 
     private final UpstreamCallbacks callbacks;
-    private final MessageAccounting accounting;
+    private final TrafficCounter accounting;
     private final BatchOrigins origins;
+    private final @Nullable IpAddress source;
     private final Batches waiting = new Batches();
     private final Batches unconfirmed = new Batches();
 
@@ -103,10 +107,11 @@ public final class MessageQueue {
         }
     }
 
-    MessageQueue(UpstreamCallbacks callbacks, MessageAccounting accounting, BatchOrigins origins) {
+    MessageQueue(UpstreamCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner) {
         this.callbacks = callbacks;
         this.accounting = accounting;
-        this.origins = origins;
+        this.origins = owner.origins();
+        this.source = owner.source();
     }
 
     /// Adds messages; the caller appends them, with their framing, to the buffer that is returned.
@@ -228,12 +233,11 @@ public final class MessageQueue {
     /// Notes that the first waiting batch was written; it is unconfirmed from now on.
     ///
     /// @param othersTaken whether its Director has confirmed messages since a connection last broke
-    void onWritten(boolean othersTaken) {
+    void onWritten(DirectorRuntimeState director, boolean othersTaken) {
         var batch = removeWaiting();
         batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
-        accounting.count(
-                batch.written || batch.sentBefore ? Outcome.POSSIBLY_DUPLICATED : Outcome.RELAYED, batch.messages);
+        accounting.onWritten(director, batch.messages, batch.written || batch.sentBefore);
         batch.written = true;
     }
 
@@ -252,7 +256,7 @@ public final class MessageQueue {
     ///
     /// @return how many messages they had
     long forget(Batches batches) {
-        leaveToDirector(batches.messages());
+        accounting.onSettled(batches.messages());
         return releaseAll(batches) + batches.released;
     }
 
@@ -264,7 +268,7 @@ public final class MessageQueue {
             unconfirmed.bytesInWindow = 0;
         }
         long messages = releaseAll(unconfirmed);
-        leaveToDirector(messages);
+        accounting.onSettled(messages);
         unconfirmed.released += messages;
         unconfirmed.releasedInWindow += messages;
         unconfirmed.bytesInWindow += bytes;
@@ -275,7 +279,7 @@ public final class MessageQueue {
         long waitingNanos = waiting.size > 0 ? next().waitingNanos : callbacks.nowNanos();
         batches.list.forEach(batch -> batch.waitingNanos = waitingNanos);
         batches.prependTo(waiting);
-        accounting.count(Outcome.POSSIBLY_LOST, batches.released);
+        accounting.onPossiblyLost(batches.released, source);
         callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");
     }
 
@@ -287,14 +291,13 @@ public final class MessageQueue {
         for (int i = batches.list.size(); i > 0; i--) {
             var batch = batches.removeFirst();
             if (batch.isLastAttempt() && batch.onTrial) {
-                lost += release(batch);
+                lost += giveUp(batch);
             } else {
                 batch.brokenConnections = Math.min(batch.brokenConnections + 1, MessageBatch.BREAKS_MAX - 1);
                 batches.addLast(batch);
             }
         }
-        leaveToDirector(lost);
-        accounting.count(Outcome.POSSIBLY_LOST, lost);
+
         return lost;
     }
 
@@ -309,17 +312,31 @@ public final class MessageQueue {
     long discard(Duration age) {
         long lost = 0;
         while (waiting.size > 0 && callbacks.nowNanos() - next().arrivalNanos >= age.toNanos()) {
-            var batch = removeWaiting();
-            leaveToDirector(batch.written ? batch.messages : 0);
-            accounting.count(batch.written ? Outcome.POSSIBLY_LOST : Outcome.DROPPED, batch.messages);
-            lost += release(batch);
+            lost += giveUp(removeWaiting());
         }
         callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
         return lost;
     }
 
-    private void leaveToDirector(long messages) {
-        accounting.move(Place.MEMORY, Place.DIRECTOR, messages);
+    /// Counts the messages of `batch` as lost for their senders, and returns their number.
+    private int giveUp(MessageBatch batch) {
+        accounting.onSettled(batch.written ? batch.messages : 0);
+        if (origins.noteBytes() == 0) {
+            countLost(batch, batch.messages, source);
+        } else {
+            for (int i = 0; i < batch.messages; i++) {
+                countLost(batch, 1, origins.sourceAt(batch.bytes, batch.notesStart + i * origins.noteBytes()));
+            }
+        }
+        return release(batch);
+    }
+
+    private void countLost(MessageBatch batch, int messages, @Nullable IpAddress sender) {
+        if (batch.written) {
+            accounting.onPossiblyLost(messages, sender);
+        } else {
+            accounting.onDropped(Trouble.GIVEN_UP, messages, sender);
+        }
     }
 
     private long releaseAll(Batches batches) {

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -35,18 +35,20 @@ final class SentDatagrams {
         this.bytesMax = (long) QUEUES * queueBytes;
     }
 
-    UnreadCopies newCopies(MessageAccounting accounting) {
-        return new OfDirector(accounting);
+    UnreadCopies newCopies(TrafficCounter accounting, DirectorSelector directors) {
+        return new OfDirector(accounting, directors);
     }
 
     private final class OfDirector implements UnreadCopies {
-        private final MessageAccounting accounting;
+        private final TrafficCounter accounting;
+        private final DirectorSelector directors;
         private final RouteQueue queues = new RouteQueue(spool);
         private final SentBatchLog log = new SentBatchLog();
         private long countedBytes;
         private long firstStepInDoubt = -RecentMessages.STEPS;
 
-        OfDirector(MessageAccounting accounting) {
+        OfDirector(TrafficCounter accounting, DirectorSelector directors) {
+            this.directors = directors;
             this.accounting = accounting;
         }
 
@@ -54,7 +56,7 @@ final class SentDatagrams {
         public void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
             log.add(queue.copyFirst(count, ticker.epochMillis()), templates.get(), step);
             recount();
-            long wanted = Math.min(bytesMax, queues.of(accounting.cluster()).sizeBytes() / SPOOL_SHARE);
+            long wanted = Math.min(bytesMax, queues.of(directors).sizeBytes() / SPOOL_SHARE);
             while (bytes > heap.limit(wanted)) {
                 Collections.min(filled, Comparator.comparingLong(OfDirector::stepsLeft))
                         .forgetOldest();
@@ -84,11 +86,11 @@ final class SentDatagrams {
 
         @Override
         public long sendAgain() {
-            var queue = queues.of(accounting.cluster());
+            var queue = queues.of(directors);
             long spooled = 0;
             while (!log.isEmpty() && !queue.isFull()) {
                 spooled += log.removeFirst((batch, templates) -> {
-                    accounting.move(Place.DIRECTOR, Place.MEMORY, batch.messages());
+                    accounting.onRecalled(batch.messages());
                     queue.append(batch, templates, () -> {});
                 });
             }

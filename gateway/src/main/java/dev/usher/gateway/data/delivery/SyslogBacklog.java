@@ -2,12 +2,13 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.MessageQueue.History;
 import dev.usher.gateway.data.delivery.Transfer.Wish;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.InFlightSlot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,7 @@ final class SyslogBacklog implements Backlog {
     final Overflow overflow;
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
-    private final MessageAccounting accounting;
+    private final TrafficCounter accounting;
     private final BacklogOwner owner;
     private final Receipt.Explicit receipt;
     private final FailedAttempts failures;
@@ -57,7 +58,7 @@ final class SyslogBacklog implements Backlog {
     SyslogBacklog(
             SyslogSettings settings,
             UpstreamCallbacks callbacks,
-            MessageAccounting accounting,
+            TrafficCounter accounting,
             Overflow overflow,
             BacklogOwner owner) {
         this.settings = settings;
@@ -66,7 +67,7 @@ final class SyslogBacklog implements Backlog {
         this.owner = owner;
         this.overflow = overflow;
         this.receipt = Receipt.Explicit.of(settings);
-        this.queue = new MessageQueue(callbacks, accounting, owner.origins());
+        this.queue = new MessageQueue(callbacks, accounting, owner);
         this.lastDeliveryNanos = callbacks.nowNanos();
         this.failures = new FailedAttempts(settings.confirmTimeout());
         this.patience = new DirectorPatience(this, settings, callbacks, owner, failures);
@@ -323,10 +324,10 @@ final class SyslogBacklog implements Backlog {
                 break;
             }
             overflow.onSending();
-            target.director().countMessages(batch.written ? 0 : batch.messages);
+
             window.onWritten(nowNanos);
             companies.onWritten(batch);
-            queue.onWritten(batch.isSuspect() && trial.hasTakenOthers(target));
+            queue.onWritten(target.director(), batch.isSuspect() && trial.hasTakenOthers(target));
             if (!settings.resend()) {
                 queue.releaseWritten(batch.bytes.readableBytes(), settings.windowBytes());
             }
@@ -358,7 +359,7 @@ final class SyslogBacklog implements Backlog {
         if (state == Transfer.State.UNANSWERED) {
             long messages = queue.forget(queue.takeUnconfirmed());
             read.transfer.endpoint().recordConfirmation(lastDeliveryNanos);
-            callbacks.unreadMessages().add(read.transfer.endpoint(), accounting, messages, receipt);
+            callbacks.unreadMessages().add(read.transfer.endpoint(), accounting, directors(), messages, receipt);
             failures.clear();
         } else if (hasWritten()) {
             pending.add(

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.WeightedTurns;
@@ -34,7 +35,7 @@ public final class SyslogBacklogs {
     public SyslogBacklogs(
             SyslogSettings settings,
             UpstreamCallbacks callbacks,
-            MessageAccounting accounting,
+            TrafficCounter accounting,
             Supplier<Overflow> overflows,
             BacklogOwner owner) {
         this.settings = settings;

@@ -5,13 +5,13 @@ import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,7 +66,7 @@ public final class SyslogReplay extends Replay {
         /// @param directors a result of [SpoolReader#route]
         UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors);
 
-        MessageCounters counters();
+        ListenerCounts counters();
 
         long roundBytes();
     }
@@ -292,7 +292,7 @@ public final class SyslogReplay extends Replay {
             this.source = source;
             this.key = key;
             this.origin = origin;
-            var accounting = new MessageAccounting(environment.counters(), source.directors, Place.SPOOL);
+            var accounting = new TrafficCounter(environment.counters(), source.directors, true);
             this.backlog = new SyslogBacklog(
                     settings, environment.upstream(origin, source.directors), accounting, overflow, this);
         }

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
@@ -37,17 +37,30 @@ public final class UnreadLedger {
 
     /// The result takes datagrams for as long as it is in doubt.
     Entry ofDatagrams(
-            EndpointHealth endpoint, MessageAccounting accounting, Function<MessageAccounting, UnreadCopies> copies) {
+            EndpointHealth endpoint,
+            TrafficCounter accounting,
+            DirectorSelector directors,
+            BiFunction<TrafficCounter, DirectorSelector, UnreadCopies> copies) {
         return entries.computeIfAbsent(
-                new Key(endpoint, accounting.cluster()),
-                _ -> new Entry(endpoint, accounting, Receipt.ByHealthyTime.INSTANCE, copies.apply(accounting)));
+                new Key(endpoint, directors),
+                _ -> new Entry(
+                        endpoint,
+                        accounting,
+                        directors,
+                        Receipt.ByHealthyTime.INSTANCE,
+                        copies.apply(accounting, directors)));
     }
 
     /// Adds syslog messages whose connection the Director has left open.
-    void add(EndpointHealth endpoint, MessageAccounting accounting, long messages, Receipt receipt) {
+    void add(
+            EndpointHealth endpoint,
+            TrafficCounter accounting,
+            DirectorSelector directors,
+            long messages,
+            Receipt receipt) {
         var entry = entries.computeIfAbsent(
                 new Key(endpoint, accounting.listener()),
-                _ -> new Entry(endpoint, accounting, receipt, UnreadCopies.NONE));
+                _ -> new Entry(endpoint, accounting, directors, receipt, UnreadCopies.NONE));
         entry.recent.add(entry.step, messages);
     }
 
@@ -93,7 +106,7 @@ public final class UnreadLedger {
     /// What one endpoint has got.
     final class Entry {
         final EndpointHealth endpoint;
-        final MessageAccounting accounting;
+        final TrafficCounter accounting;
         final UnreadCopies copies;
 
         /// The Directors that the endpoint is among, also after the route has turned to others.
@@ -108,10 +121,15 @@ public final class UnreadLedger {
         private long nanosInStep;
         private long lastSentNanos = lastTickNanos;
 
-        private Entry(EndpointHealth endpoint, MessageAccounting accounting, Receipt receipt, UnreadCopies copies) {
+        private Entry(
+                EndpointHealth endpoint,
+                TrafficCounter accounting,
+                DirectorSelector directors,
+                Receipt receipt,
+                UnreadCopies copies) {
             this.endpoint = endpoint;
             this.accounting = accounting;
-            this.peers = accounting.cluster().copy();
+            this.peers = directors.copy();
             this.receipt = receipt;
             this.failuresBefore = receipt.failures(endpoint);
             this.copies = copies;
@@ -172,7 +190,7 @@ public final class UnreadLedger {
 
         private void countLost(long lost) {
             if (lost > 0) {
-                accounting.count(Outcome.POSSIBLY_LOST, lost);
+                accounting.onPossiblyLost(lost, null);
                 onLost.accept(endpoint, lost);
             }
         }

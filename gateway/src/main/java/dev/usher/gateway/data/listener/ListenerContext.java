@@ -15,16 +15,16 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.decision.DecisionRecordBuilder;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.limit.ListenerRateLimiters;
-import dev.usher.gateway.data.observability.ListenerMeters;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.ThrottleOrder;
 import dev.usher.gateway.data.tls.PresentedCertificate;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
@@ -264,8 +264,7 @@ public final class ListenerContext {
             boolean usesTls,
             @Nullable String detail) {
         var cause = rejected.cause();
-        meters.rejected(cause);
-        meters.tally.onConnectionRefused(source, rejected);
+        meters.counts.onConnectionRefused(source, rejected);
         var record = newRecord(peer, source, protocol(usesTls))
                 .routed(rejected.routed(), false, null)
                 .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null);

@@ -6,6 +6,8 @@ import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.data.count.EventLoopTokenTraffic;
+import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.DirectorConnections;
@@ -21,8 +23,6 @@ import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.stage.TokenAuthenticationStage;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.tally.ListenerTally;
-import dev.usher.gateway.data.tally.SharedTally;
 import dev.usher.gateway.data.upstream.EventLoopClusters;
 import dev.usher.gateway.data.upstream.FallbackRouter;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
@@ -30,7 +30,6 @@ import dev.usher.gateway.data.upstream.UpstreamPools;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -52,6 +51,7 @@ public final class EventLoopState {
 
     public final EventLoop eventLoop;
     public final EventLoopClusters clusters;
+    public final LoopTallies tallies;
     public final FallbackRouter fallbacks;
     public final HttpRelay http;
     public final SplitQueue splits;
@@ -72,7 +72,7 @@ public final class EventLoopState {
     private final OverloadGuard.EventLoopLag lag;
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
-    private final IdentityHashMap<SharedTally, ListenerTally> tallies = new IdentityHashMap<>();
+
     private long periodicRuns;
     private long schedules;
     private boolean closesDownstream;
@@ -98,6 +98,7 @@ public final class EventLoopState {
         this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies);
         this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
         this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
+        this.tallies = clusters.tallies;
         this.splits = new SplitQueue(eventLoop, memory.exports);
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
@@ -117,17 +118,11 @@ public final class EventLoopState {
         return schedules++;
     }
 
-    /// This event loop's part of `sum`, until the end of the step.
-    public ListenerTally tally(SharedTally sum) {
-        return tallies.computeIfAbsent(sum, key -> new ListenerTally(key.known));
-    }
-
-    /// Ends a step. Open requests and connections are counted only now, so that no message has to be.
+    /// Ends a step. Open requests and waiting messages are measured only now.
     public void handOverTallies() {
         http.clients.liveExchanges().forEach(RelayedExchange::tally);
         relayGroups.forEach(RelayGroup::tally);
-        tallies.forEach(SharedTally::add);
-        tallies.clear();
+        tallies.handOver();
     }
 
     /// Visits the authorised TCP connections.

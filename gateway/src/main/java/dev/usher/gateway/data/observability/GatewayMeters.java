@@ -9,10 +9,11 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.status.SpoolStatus;
-import dev.usher.gateway.data.state.DeviceAccounts;
+import dev.usher.gateway.data.count.DeviceAccounts;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.state.DirectorStateRegistry;
 import dev.usher.gateway.data.state.FallbackSwitch;
-import dev.usher.gateway.data.state.MessageCounters;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -83,16 +84,15 @@ public final class GatewayMeters {
 
     /// The counters of `listener`; the same instance each time.
     public ListenerMeters listener(ListenerName listener) {
-        return listeners.computeIfAbsent(listener, _ -> new ListenerMeters());
+        return listeners.computeIfAbsent(listener, _ -> new ListenerMeters(deviceAccounts.table(listener)));
     }
 
     /// The message counters of all TCP and UDP listeners.
-    public Map<ListenerName, MessageCounters> messageCounters() {
-        var all = new HashMap<ListenerName, MessageCounters>();
+    public Map<ListenerName, ListenerCounts> messageCounters() {
+        var all = new HashMap<ListenerName, ListenerCounts>();
         listeners.forEach((name, meters) -> {
-            var counters = meters.messages;
-            if (counters != null) {
-                all.put(name, counters);
+            if (meters.servesDevices()) {
+                all.put(name, meters.counts);
             }
         });
         return all;

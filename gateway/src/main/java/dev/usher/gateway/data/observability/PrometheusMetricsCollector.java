@@ -8,8 +8,11 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.ExchangeMeters;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -29,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Reads all counters for one scrape, and publishes them as named, labelled Prometheus metrics.
@@ -39,13 +41,27 @@ import java.util.stream.Stream;
 final class PrometheusMetricsCollector {
 
     private static final double[] BOUNDS_SECONDS = DoubleStream.concat(
-                    LongStream.of(ExchangeMeters.BOUNDS_NANOS).mapToDouble(nanos -> nanos / 1e9),
+                    ExchangeMeters.boundsNanos().mapToDouble(nanos -> nanos / 1e9),
                     DoubleStream.of(Double.POSITIVE_INFINITY))
             .toArray();
 
     /// Values of the `state` label in a Director's metrics.
     private static final List<String> DIRECTOR_STATES =
             List.of("unknown", "healthy", "slow", "ejected", "unhealthy", "draining", "disabled", "withdrawn");
+
+    private static final Map<String, Count> COPY_OUTCOMES = Map.of(
+            "offered",
+            Count.RECEIVED,
+            "copied",
+            Count.RELAYED,
+            "dropped",
+            Count.DROPPED,
+            "possibly_lost",
+            Count.POSSIBLY_LOST,
+            "possibly_duplicated",
+            Count.POSSIBLY_DUPLICATED,
+            "refused",
+            Count.FAILED);
 
     private final GatewayMeters meters;
     private final List<MetricSnapshot.Builder<?>> metrics = new ArrayList<>();
@@ -112,8 +128,7 @@ final class PrometheusMetricsCollector {
             connections.add(Math.max(0, opened - closed), labels);
             accepted.add(opened, labels);
             for (var cause : RejectionCause.values()) {
-                var count = listener.rejections.getOrDefault(cause, new LongAdder());
-                rejections.add(count.sum(), labels.add("reason", cause.code()));
+                rejections.add(listener.counts.rejections(cause), labels.add("reason", cause.code()));
             }
             handshakes.add(listener.handshakesSucceeded.sum(), labels.add("result", "ok"));
             handshakes.add(listener.handshakesFailed.sum(), labels.add("result", "failed"));
@@ -133,6 +148,7 @@ final class PrometheusMetricsCollector {
     private void addExchangeMetrics() {
         var requests =
                 counter("usher_requests", "Finished requests, by class of HTTP status; none if no status was sent.");
+        var fates = counter("usher_request_outcomes", "Finished requests, by what became of their data.");
         var grpcCalls = counter(
                 "usher_grpc_calls", "Finished gRPC calls by status, including those that the gateway rejected.");
         var bytes = counter("usher_bytes", "Bytes from clients (in) and to them (out); by HTTP those of the bodies.");
@@ -157,16 +173,18 @@ final class PrometheusMetricsCollector {
             for (var cluster : listener.getValue().byCluster.entrySet()) {
                 var exchanges = cluster.getValue();
                 var labels = listenerLabels.add("cluster", cluster.getKey());
-                for (int i = 0; i < ExchangeMeters.STATUS_CLASSES.length; i++) {
+                for (int i = 0; i < ExchangeMeters.STATUS_CLASSES.size(); i++) {
                     requests.add(
-                            exchanges.requests[i].sum(), labels.add("code_class", ExchangeMeters.STATUS_CLASSES[i]));
+                            exchanges.requests[i].sum(),
+                            labels.add("code_class", ExchangeMeters.STATUS_CLASSES.get(i)));
                 }
-                for (int i = 0; i < ExchangeMeters.GRPC_STATUSES.size(); i++) {
-                    long calls = exchanges.grpcCalls[i].sum();
-                    if (calls > 0) {
-                        grpcCalls.add(calls, labels.add("grpc_status", ExchangeMeters.GRPC_STATUSES.get(i)));
+                exchanges.grpcCalls.forEach((status, calls) -> {
+                    if (calls.sum() > 0) {
+                        grpcCalls.add(calls.sum(), labels.add("grpc_status", status.name()));
                     }
-                }
+                });
+                exchanges.fates.forEach((fate, count) ->
+                        fates.add(count.sum(), labels.add("outcome", fate.name().toLowerCase(Locale.ROOT))));
                 if (exchanges.splitExports.sum() > 0) {
                     spans.add(exchanges.deliveredSpans.sum(), labels.add("outcome", "delivered"));
                     spans.add(exchanges.rejectedSpans.sum(), labels.add("outcome", "rejected"));
@@ -184,12 +202,12 @@ final class PrometheusMetricsCollector {
                 bytesOut += exchanges.bytesOut.sum();
                 retriesByCluster.merge(cluster.getKey(), exchanges.retries.sum(), Long::sum);
             }
-            var messages = listener.getValue().messages;
-            if (messages != null) {
-                bytesIn += messages.bytesIn.sum();
-                bytesOut += messages.bytesOut.sum();
+            var messages = listener.getValue().counts;
+            if (listener.getValue().servesDevices()) {
+                bytesIn += messages.total(Count.BYTES_IN);
+                bytesOut += messages.total(Count.BYTES_OUT);
                 addFrames(frames, messages, listenerLabels);
-                discarded.add(messages.discardedBytes.sum(), listenerLabels);
+                discarded.add(messages.total(Count.DISCARDED_BYTES), listenerLabels);
             }
             bytes.add(bytesIn, listenerLabels.add("direction", "in"));
             bytes.add(bytesOut, listenerLabels.add("direction", "out"));
@@ -199,10 +217,10 @@ final class PrometheusMetricsCollector {
         retriesByCluster.forEach((cluster, count) -> retries.add(count, Labels.of("cluster", cluster)));
     }
 
-    private static void addFrames(Metric frames, MessageCounters messages, Labels listener) {
-        for (var outcome : MessageCounters.Outcome.values()) {
+    private static void addFrames(Metric frames, ListenerCounts messages, Labels listener) {
+        for (var outcome : Count.OF_MESSAGES) {
             frames.add(
-                    messages.of(outcome).sum(),
+                    messages.total(outcome),
                     listener.add("direction", "in")
                             .add("outcome", outcome.name().toLowerCase(Locale.ROOT)));
         }
@@ -216,8 +234,8 @@ final class PrometheusMetricsCollector {
                 counter("usher_frames_throttled_seconds", "Time for which rates have held syslog connections back.");
         meters.messageCounters().forEach((name, counters) -> {
             var labels = Labels.of("listener", name.value());
-            throttled.add(counters.throttledMicros.sum() / 1e6, labels);
-            var balance = counters.ledger.balance();
+            throttled.add(counters.total(Count.THROTTLED_MICROS) / 1e6, labels);
+            var balance = counters.balance();
             terms.add(balance.received(), labels.add("term", "received"));
             terms.add(balance.confirmed(), labels.add("term", "confirmed"));
             terms.add(balance.waiting(), labels.add("term", "waiting"));
@@ -245,7 +263,7 @@ final class PrometheusMetricsCollector {
                 counter("usher_devices_not_tracked", "Connections and sessions for whose account there was no room.");
         var replaced = counter("usher_devices_replaced", "Accounts that were given up to make room for another.");
         meters.listeners.forEach((name, listener) -> {
-            if (listener.messages != null) {
+            if (listener.servesDevices()) {
                 var labels = Labels.of("listener", name.value());
                 var accounts = meters.deviceAccounts().read(name);
                 seen.add(accounts.devices().size(), labels);
@@ -276,7 +294,7 @@ final class PrometheusMetricsCollector {
         var inFlight = gauge("usher_director_in_flight", "Exchanges in flight at a Director.");
         var requests = counter(
                 "usher_director_requests",
-                "Finished exchanges with a Director, by whether the Director failed or refused them.");
+                "Finished exchanges with a Director, by whether the Director failed, refused or rejected them.");
         for (var director : meters.snapshots.current().directors()) {
             var state = meters.directorStates.of(director);
             var labels =
@@ -308,7 +326,8 @@ final class PrometheusMetricsCollector {
             var labels = labels(target.cluster())
                     .add("service", target.service().value())
                     .add("listener", name.value());
-            counters.byOutcome().forEach((outcome, count) -> copies.add(count.sum(), labels.add("outcome", outcome)));
+            COPY_OUTCOMES.forEach(
+                    (outcome, count) -> copies.add(counters.total(count), labels.add("outcome", outcome)));
         }));
     }
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.observability;
 
-import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.count.DatagramCounters;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;

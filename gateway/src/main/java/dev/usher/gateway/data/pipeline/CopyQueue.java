@@ -5,12 +5,12 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.RelayGroup;
-import dev.usher.gateway.data.state.CopyCounters;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ abstract class CopyQueue implements RelayGroup {
     final ListenerContext listener;
     final EventLoopState state;
     final CopyTarget target;
-    final CopyCounters counters;
+    final ListenerCounts counters;
     final OpenFileBudget openFiles;
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
 
@@ -43,7 +43,7 @@ abstract class CopyQueue implements RelayGroup {
         this.listener = key.listener;
         this.state = key.state;
         this.target = key.target;
-        this.counters = listener.meters.copiesTo(target.to());
+        this.counters = listener.meters.copiesTo(target.to(), listener.unit());
         this.openFiles = openFiles;
         this.lastOfferNanos = listener.ticker.nanos();
     }

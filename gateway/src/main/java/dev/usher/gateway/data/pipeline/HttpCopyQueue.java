@@ -5,14 +5,13 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.relay.http.exchange.BodyObserver;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestCopy;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.InFlightSlot;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.data.upstream.UpstreamConnector;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -57,13 +56,13 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         if (head.contentLength > BODY_BYTES_MAX
                 || !hasRoom(OVERHEAD_BYTES + head.length + head.contentLength)
                 || !hasDirector(original.authenticated())) {
-            counters.dropOffered();
+            counters.onCopiesDropped(1);
             return;
         }
         var copy = new Copy(original);
         copy.take(OVERHEAD_BYTES + head.length);
         all.add(copy);
-        counters.messages.of(Outcome.RECEIVED).increment();
+        counters.onOffered(1);
         original.observeBody(copy);
     }
 
@@ -176,7 +175,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
                 return;
             }
             if (body.readableBytes() + count > BODY_BYTES_MAX || !hasRoom(count)) {
-                end(Outcome.DROPPED);
+                end(null);
                 return;
             }
             try {
@@ -185,7 +184,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
                 body.writeBytes(in, in.readerIndex(), count);
                 take(body.capacity() - before);
             } catch (OutOfMemoryError error) {
-                end(Outcome.DROPPED);
+                end(null);
             }
         }
 
@@ -201,7 +200,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         @Override
         public void onExchangeEnded() {
             if (collecting) {
-                end(Outcome.DROPPED);
+                end(null);
             } else if (awaitingOriginal.remove(this)) {
                 ready.add(this);
                 sendNextLater();
@@ -218,26 +217,23 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
                 releaseBody();
             }
             if (exchange == null) {
-                end(Outcome.DROPPED);
+                end(null);
             }
         }
 
         private void onEnded(ExchangeSummary summary) {
-            boolean answered = summary.cause() == null;
-            if (answered && summary.outcome() != ExchangeOutcome.ACCEPTED) {
-                counters.refused.increment();
-            }
-            end(answered ? Outcome.RELAYED : Outcome.DROPPED);
+            end(summary.cause() == null ? summary.outcome() : null);
         }
 
         void drop(RejectionCause cause) {
             if (exchange != null) {
                 exchange.reject(cause);
             }
-            end(Outcome.DROPPED);
+            end(null);
         }
 
-        private void end(Outcome outcome) {
+        /// @param answer null if the copy is dropped
+        private void end(@Nullable ExchangeOutcome answer) {
             if (!all.remove(this)) {
                 return;
             }
@@ -246,7 +242,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
             ready.remove(this);
             releaseBody();
             addBytes(-takenBytes);
-            counters.messages.of(outcome).increment();
+            counters.onCopyEnded(answer);
             if (sent.remove(this)) {
                 openFiles.release(1);
                 sendNextLater();

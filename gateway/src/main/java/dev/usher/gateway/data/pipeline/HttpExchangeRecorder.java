@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.admit.Authoriser;
+import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
@@ -31,36 +32,17 @@ record HttpExchangeRecorder(
 
     @Override
     public void onOpen(ExchangeSummary summary, long bytesIn, long completeNanos) {
-        RequestTally.onOpen(state.tally(connection.listener().meters.tally), summary, bytesIn, completeNanos);
+        counter().onOpen(summary, bytesIn, completeNanos);
     }
 
     @Override
     public void onEnded(ExchangeSummary summary) {
-        var meters = connection.listener().meters;
-        RequestTally.onEnded(state.tally(meters.tally), summary);
+        counter().onEnded(summary);
         var routed = summary.routed();
-        var cause = summary.cause();
-        if (cause != null) {
-            meters.rejected(cause);
-        }
-        if (cause == RejectionCause.LOOP_DETECTED && routed != null) {
+        if (summary.cause() == RejectionCause.LOOP_DETECTED && routed != null) {
             warnOfLoop(routed.target().first());
         }
-        var exchangeMeters = routed == null
-                ? meters.unrouted()
-                : meters.forCluster(routed.cluster().name());
-        exchangeMeters.finished(summary.status(), summary.totalNanos(), summary.bytesIn(), summary.bytesOut());
-        var grpcStatus = summary.grpcStatus();
-        if (grpcStatus != null) {
-            exchangeMeters.grpcFinished(grpcStatus);
-        }
-        var spans = summary.spans();
-        if (spans != null) {
-            exchangeMeters.exportFinished(spans);
-        }
-        for (int i = 0; i < summary.retries(); i++) {
-            exchangeMeters.retried();
-        }
+
         if (recordsRequests()) {
             var record = record(summary, summary.timings());
             connection.listener().record(record, state.served);
@@ -69,6 +51,10 @@ record HttpExchangeRecorder(
                 span.end(record.entry(), summary.outcome());
             }
         }
+    }
+
+    private RequestCounter counter() {
+        return new RequestCounter(connection.listener().meters, state.tallies);
     }
 
     private void warnOfLoop(ServiceTarget service) {

@@ -29,7 +29,9 @@ final class SyslogCopyQueue extends CopyQueue {
 
     @Override
     void flush() {
-        counters.dropOffered(uncountedDrops);
+        if (uncountedDrops > 0) {
+            counters.onCopiesDropped(uncountedDrops);
+        }
         uncountedDrops = 0;
         unflushed.forEach(SyslogCopy::flush);
         unflushed.clear();
@@ -106,7 +108,7 @@ final class SyslogCopyQueue extends CopyQueue {
             var inserter = sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                     ? new SyslogOriginInserter(origin.source(), ticker::epochMillis)
                     : null;
-            copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters.messages, inserter);
+            copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters, inserter);
             return open.add(this);
         }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.SpoolReader;
@@ -10,7 +11,6 @@ import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.util.Objects;
 
@@ -33,7 +33,7 @@ record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state) i
     }
 
     @Override
-    public MessageCounters counters() {
+    public ListenerCounts counters() {
         return listener.meters.messages();
     }
 

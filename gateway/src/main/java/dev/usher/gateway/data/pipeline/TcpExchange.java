@@ -10,13 +10,14 @@ import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
-import dev.usher.gateway.core.verdict.TroubleWords;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.decision.DecisionRecord;
-import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.listener.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
@@ -30,25 +31,19 @@ import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.state.ThrottleOrder;
-import dev.usher.gateway.data.state.TrafficCounters.Count;
-import dev.usher.gateway.data.tally.ListenerTally;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One authorised TCP connection: gives its [TcpRelay] what it needs of the gateway, authorises it again when the
 /// configuration changes, and counts and logs it. *Confined to one event loop.*
-final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
+final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, TrafficCounter.Origin {
     private static final System.Logger LOG = System.getLogger(TcpExchange.class.getName());
 
     /// Only at a listener with a spool.
@@ -64,7 +59,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private final @Nullable SocketSplicer splicer;
     private final Authoriser authoriser;
 
-    private final MessageCounters counters;
+    private final TrafficCounter counter;
     private final DeviceAccount account;
     private final long startedNanos;
     private AuthenticatedExchange authenticated;
@@ -78,8 +73,6 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     private long bytesIn;
     private long bytesOut;
     private long messages;
-    private long talliedCount;
-    private long talliedBytes;
 
     /// @param addresses those of the socket; behind a trusted proxy those in the PROXY header
     /// @param awaitsConnectResponse whether it has sent an HTTP `CONNECT` request
@@ -129,7 +122,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         this.client = client;
         this.authenticated = authenticated;
 
-        this.counters = listener.meters.messages();
+        this.counter = new TrafficCounter(listener.meters.messages(), directors);
         this.account = listener.acquireAccount(source());
         this.startedNanos = ticker.nanos();
         this.relay = createRelay();
@@ -142,12 +135,11 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         var inserter = settings.sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                 ? new SyslogOriginInserter(source(), ticker::epochMillis)
                 : null;
-        return new SyslogRelay(
-                client.connection(), this, listenerSettings, new MessageAccounting(counters, directors), inserter);
+        return new SyslogRelay(client.connection(), this, listenerSettings, counter, inserter);
     }
 
     void start() {
-        directors.count(Count.STREAMS_IN, 1);
+        counter.onConnectionBegun();
         registry.add(this);
         updateCopy();
         state.tokenTraffic.count(authenticated, 1, 0, startedNanos);
@@ -232,50 +224,35 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     }
 
     void tally() {
-        var tally = tallySent();
+        var tally = state.tallies.of(listener.meters.counts);
+        if (client.connection().isThrottled()) {
+            tally.onSlowed(source());
+        }
         if (relay instanceof SyslogRelay syslog) {
             syslog.measure((backlog, fill) -> {
                 tally.onQueued(backlog.directors().routed().cluster().name(), backlog.ageNanos(), fill);
                 if (fill >= 1 || isMemoryShort()) {
-                    tally.onPaused(source());
+                    // A sender that the gateway does not read is not silent.
+                    listener.meters.counts.senders.onSeen(source());
                 }
             });
         }
     }
 
-    private ListenerTally tallySent() {
-        var tally = state.tally(listener.meters.tally);
-        long count = settings.syslog() == null && established ? 1 : messages;
-        tally.onServed(source(), authenticated.token(), count - talliedCount, bytesIn - talliedBytes);
-        talliedCount = count;
-        talliedBytes = bytesIn;
-        return tally;
-    }
-
-    private void tallyEnd(@Nullable RejectionCause cause) {
-        var tally = tallySent();
-        if (cause == null) {
-            return;
-        }
+    /// Null if the end of the connection costs the sender nothing, or only messages that are counted by themselves.
+    private @Nullable Trouble troubleOf(RejectionCause cause) {
         var routed = authenticated.routed();
-        boolean planned = TroubleWords.of(cause).nature() == TroubleWords.Nature.PLANNED;
         if (relay instanceof ByteRelay bytes && established) {
             // Without framing, nothing is sent again that was on its way.
             boolean lost = bytes.hasDiscardedData() || bytesIn > 0 && cause.directorFailed();
             var blamed = cause == RejectionCause.IDLE_TIMEOUT ? RejectionCause.DIRECTOR_TIMEOUT : cause;
-            tally.onDropped(
-                    Trouble.of(lost, blamed.code(), TrafficUnit.CONNECTIONS, routed),
-                    source(),
-                    lost || !planned && bytesIn > 0 ? 1 : 0);
-        } else if (cause == RejectionCause.BAD_REQUEST) {
-            tally.onDropped(Trouble.of(true, cause.code(), TrafficUnit.MESSAGES, routed), source(), 1);
-        } else if (!planned) {
-            tally.onFailed(
-                    Trouble.of(false, cause.code(), TrafficUnit.CONNECTIONS, routed),
-                    source(),
-                    authenticated.token(),
-                    0);
+            return lost || !cause.isPlanned() && bytesIn > 0
+                    ? Trouble.of(lost, blamed.code(), TrafficUnit.CONNECTIONS, routed)
+                    : null;
         }
+        return cause == RejectionCause.BAD_REQUEST || cause.isPlanned()
+                ? null
+                : Trouble.of(false, cause.code(), TrafficUnit.CONNECTIONS, routed);
     }
 
     DecisionRecord liveRecord() {
@@ -341,6 +318,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     @Override
     public void onEstablished() {
         established = true;
+        if (relay instanceof ByteRelay) {
+            counter.onConnectionServed(this);
+        }
         if (client.awaitsConnectResponse()) {
             ConnectResponse.sendEstablished(client.connection());
         }
@@ -355,8 +335,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     public void onReceived(long bytes, long completeMessages, long nowNanos) {
         bytesIn += bytes;
         messages += completeMessages;
-        counters.bytesIn.add(bytes);
-        account.add(bytes, completeMessages, nowNanos);
+        counter.onReceived(this, completeMessages, bytes, nowNanos);
         meterToken(bytes, nowNanos);
     }
 
@@ -394,7 +373,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
 
     @Override
     public void onThrottled(long nanos) {
-        counters.throttledMicros.add(TimeUnit.NANOSECONDS.toMicros(nanos));
+        counter.onThrottled(source(), nanos);
     }
 
     @Override
@@ -416,7 +395,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
     @Override
     public void onSent(long bytes) {
         bytesOut += bytes;
-        counters.bytesOut.add(bytes);
+        counter.onSentToDevice(bytes);
     }
 
     @Override
@@ -444,12 +423,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         closeConnection(cause);
         registry.remove(this);
         account.release();
-        tallyEnd(cause);
+        counter.onConnectionEnded(
+                this, cause, cause == null ? null : troubleOf(cause), relay instanceof ByteRelay && established);
         onDelivered();
-        if (cause != null) {
-            listener.meters.rejected(cause);
-        }
-        directors.count(cause == null ? Count.HANDED_OVER : Count.FAILED, 1);
         if (listener.recordsExchanges()) {
             listener.record(record(cause, detail, director, retries), state.served);
         }
@@ -465,7 +441,18 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks {
         }
     }
 
-    private IpAddress source() {
+    @Override
+    public DeviceAccount account() {
+        return account;
+    }
+
+    @Override
+    public @Nullable Token token() {
+        return authenticated.token();
+    }
+
+    @Override
+    public IpAddress source() {
         return authenticated.routed().source();
     }
 }

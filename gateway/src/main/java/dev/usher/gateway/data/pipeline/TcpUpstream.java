@@ -179,7 +179,7 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public void onConnectionsRejected(EndpointHealth endpoint) {
-        state.tally(listener.meters.tally).obstacle =
+        state.tallies.of(listener.meters.counts).obstacle =
                 new ListenerFigures.Obstacle(endpoint.director().name(), true);
         listener.rejectionWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
@@ -210,7 +210,7 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     void showInStatus(SuspectMessages suspect) {
-        state.tally(listener.meters.tally).suspect = suspect;
+        state.tallies.of(listener.meters.counts).suspect = suspect;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
@@ -17,7 +18,6 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolBatch;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
@@ -41,7 +41,8 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         this.selector = new ServiceDirectorSelector(
                 state.clusters, original, listener.settings().protocol(), listener::mayUseDirectors);
         this.filesPerSession = openFiles.filesOf(listener);
-        this.relay = new DatagramRelay(context.forCopy(target, this, counters));
+        this.relay = new DatagramRelay(
+                context.forCopy(target, this, counters, listener.meters.templatesOfCopies(target.to())));
     }
 
     @Override
@@ -146,13 +147,13 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         state.clusters.recordClosedUdpPort(endpoint, reason);
     }
 
-    /// The relay counts all but the single datagrams that it refuses.
     @Override
-    public void onDropped(DatagramDrop drop) {
-        if (drop.routed() == null) {
-            counters.dropOffered();
-        }
+    public void onRefused(IpAddress source, RejectionCause cause, int bytes) {
+        counters.onCopiesDropped(1);
     }
+
+    @Override
+    public void onDropped(DatagramDrop drop) {}
 
     @Override
     public void onReplayAbandoned(IpAddress source, DirectorName director) {}

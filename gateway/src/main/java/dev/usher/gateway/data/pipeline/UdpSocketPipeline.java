@@ -13,10 +13,10 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.core.verdict.TrafficUnit;
-import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.count.ListenerTally;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramPolicy;
@@ -36,10 +36,8 @@ import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.tally.ListenerTally;
 import dev.usher.gateway.data.upstream.RouteSelectors;
 import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.io.IOException;
@@ -225,12 +223,7 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public void onRefused(IpAddress source, RejectionCause cause, int bytes) {
-        currentTally().onFailed(Trouble.of(false, cause.code(), TrafficUnit.MESSAGES, route), source, null, bytes);
-    }
-
-    @Override
-    public void onReceived(IpAddress source, long datagrams, long bytes) {
-        currentTally().onServed(source, null, datagrams, bytes);
+        state.tallies.onDatagramRefused(listener.meters.counts, source, route, cause, bytes);
     }
 
     @Override
@@ -240,19 +233,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     private ListenerTally currentTally() {
-        return state.tally(listener.meters.tally);
+        return state.tallies.of(listener.meters.counts);
     }
 
     @Override
     public void onDropped(DatagramDrop drop) {
-        if (drop.routed() != null) {
-            currentTally()
-                    .onDropped(
-                            Trouble.of(true, drop.cause().code(), TrafficUnit.MESSAGES, drop.routed()),
-                            drop.source(),
-                            drop.datagrams());
-        }
-        listener.meters.rejected(drop.cause(), drop.datagrams());
+
         var source = Objects.requireNonNullElse(drop.source(), SEVERAL_SOURCES);
         logEvent(drop.routed() == null ? route : drop.routed(), source, null, drop.cause(), drop.text());
     }

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.status.TokenUsageProvider;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.data.admit.ConnectionAdmission;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.TrafficSample;
 import dev.usher.gateway.data.decision.DecisionHistory;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.environment.NettyResources;
@@ -26,18 +27,17 @@ import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ExportSizeWarning;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.loop.TokenUsageCollector;
-import dev.usher.gateway.data.overview.OverviewRecorder;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import dev.usher.gateway.data.rebalance.StreamRebalancer;
+import dev.usher.gateway.data.report.OverviewRecorder;
+import dev.usher.gateway.data.report.TrafficHistoryRecorder;
+import dev.usher.gateway.data.report.TrafficSampler;
 import dev.usher.gateway.data.spool.BacklogForecast;
 import dev.usher.gateway.data.spool.Spool;
 import dev.usher.gateway.data.spool.Spools;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.data.tls.ReloadableCertificates;
-import dev.usher.gateway.data.traffic.TrafficHistoryRecorder;
-import dev.usher.gateway.data.traffic.TrafficSample;
 import dev.usher.gateway.data.upstream.ReconnectTargets;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -92,8 +92,7 @@ public final class DataPlane {
         shared.meters().spools(spools::statuses, shared.ticker());
         this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs, condition.memory);
         this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
-        this.trafficRecorder = new TrafficHistoryRecorder(
-                shared.snapshots(), shared.directorStates(), shared.ticker(), this::sampleTraffic);
+        this.trafficRecorder = new TrafficHistoryRecorder(shared.snapshots(), shared.directorStates(), shared.ticker());
     }
 
     /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
@@ -142,11 +141,9 @@ public final class DataPlane {
             @Nullable BoundListener predecessor)
             throws IOException {
         var meters = shared.meters().listener(settings.name());
-        var spool = spools.open(
-                settings,
-                lost -> meters.messages().of(MessageCounters.Outcome.DROPPED).add(lost));
+        var spool = spools.open(settings);
         if (spool != null) {
-            spool.reportTo(meters.messages().ledger);
+            spool.reportTo(meters.messages());
         }
         var listener = new ListenerContext(settings, certificates, shared, refusals, listeners, spool);
         if (settings.protocol() instanceof TcpListenerSettings) {
@@ -211,8 +208,24 @@ public final class DataPlane {
                 .reduce(TrafficLedger.EMPTY, TrafficLedger::plus);
     }
 
+    /// @param timers not those of an event loop
+    public void startSampler(Timers timers) {
+        new TrafficSampler(this::collect, overview::endStepAndLog, trafficRecorder, shared.ticker(), timers).start();
+    }
+
+    private CompletableFuture<TrafficSample> collect(boolean tallies, boolean sample) {
+        return loops.collect(
+                state -> {
+                    if (tallies) {
+                        state.handOverTallies();
+                    }
+                    return sample ? state.clusters.sampleTraffic() : new TrafficSample();
+                },
+                TrafficSample::merge);
+    }
+
     CompletableFuture<TrafficSample> sampleTraffic() {
-        return loops.collect(state -> state.clusters.sampleTraffic(), TrafficSample::merge);
+        return collect(false, true);
     }
 
     EventLoops eventLoops() {

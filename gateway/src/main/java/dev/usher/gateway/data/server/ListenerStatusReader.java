@@ -30,9 +30,7 @@ final class ListenerStatusReader {
         var meters = listener.meters;
         var policy = listener.policy(snapshot);
         var routes = policy == null ? settings.routes() : policy.routes();
-        var ledger = listener.unit() == TrafficUnit.MESSAGES
-                ? meters.messages().ledger.balance()
-                : null;
+        var ledger = listener.unit() == TrafficUnit.MESSAGES ? meters.messages().balance() : null;
         return new ListenerStatus(
                 listener.name,
                 settings.protocol().name().name().toLowerCase(Locale.ROOT),

@@ -1,9 +1,8 @@
 package dev.usher.gateway.data.spool;
 
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.spool.SpoolOwner.ForeignSpoolException;
-import dev.usher.gateway.data.state.MessageLedger;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,23 +36,22 @@ public final class Spool {
     private long foreignBytes;
     /// The counts that the ledger knows.
     private Counts reported = counts;
-    private @Nullable MessageLedger ledger;
+    private @Nullable ListenerCounts ledger;
 
     private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
 
     /// Blocks until it knows its backlog. A failure of the disk shows in its status.
     ///
     /// @param random must be unpredictable
-    /// @param onLost gets the number of appended messages that are lost, on any thread
-    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random, LongConsumer onLost) {
-        this(folder, environment(SpoolStorage.FILES, folder, gateway, random), sizeBytes, onLost);
+    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random) {
+        this(folder, environment(SpoolStorage.FILES, folder, gateway, random), sizeBytes);
         startChecks();
     }
 
     /// Checks and syncs only in [#refresh], until [#startChecks].
-    Spool(SpoolFolder folder, SpoolEnvironment environment, long sizeBytes, LongConsumer onLost) {
+    Spool(SpoolFolder folder, SpoolEnvironment environment, long sizeBytes) {
         this.folder = folder;
-        this.disk = new SpoolDisk(folder.path(), environment, onLost, this::publish);
+        this.disk = new SpoolDisk(folder.path(), environment, this::publish);
         this.sync = new SpoolSync(disk, queues.values());
         resize(sizeBytes);
         disk.run(() -> checkAnd(() -> {})).join();
@@ -78,7 +75,7 @@ public final class Spool {
     }
 
     /// Keeps the ledger of its listener up to date, which must be the same one with each call.
-    public void reportTo(MessageLedger listenerLedger) {
+    public void reportTo(ListenerCounts listenerLedger) {
         disk.execute(() -> ledger = listenerLedger);
     }
 
@@ -254,11 +251,12 @@ public final class Spool {
         }
         var now = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
         if (ledger != null) {
-            ledger.adopt(now.adopted - reported.adopted);
-            ledger.move(Place.MEMORY, Place.SPOOL, now.written - reported.written);
-            ledger.move(Place.MEMORY, Place.DROPPED, now.abandoned - reported.abandoned);
-            ledger.move(Place.SPOOL, Place.DIRECTOR, now.replayed - reported.replayed);
-            ledger.move(Place.SPOOL, Place.DROPPED, now.damaged - reported.damaged);
+            ledger.onSpoolChanged(
+                    now.adopted - reported.adopted,
+                    now.written - reported.written,
+                    now.replayed - reported.replayed,
+                    now.damaged - reported.damaged,
+                    now.abandoned - reported.abandoned);
             reported = now;
         }
         counts = now;

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +68,6 @@ final class SpoolDisk {
     /// Messages that were appended, and could not be written before the end.
     long abandoned;
 
-    private final LongConsumer onLost;
     private final Runnable afterTask;
     private @Nullable ByteBuffer buffer;
     private boolean loggedFull;
@@ -79,13 +77,13 @@ final class SpoolDisk {
         void run() throws IOException;
     }
 
-    SpoolDisk(Path folder, SpoolEnvironment environment, LongConsumer onLost, Runnable afterTask) {
+    SpoolDisk(Path folder, SpoolEnvironment environment, Runnable afterTask) {
         this.folder = folder;
         this.faultyFolder = folder;
         this.locks = new SpoolLocks(folder, environment);
         this.storage = environment.storage();
         this.reader = new DamageSkippingReader(this);
-        this.onLost = onLost;
+
         this.afterTask = afterTask;
         this.thread = environment.threads();
         this.log = environment.log();
@@ -185,7 +183,7 @@ final class SpoolDisk {
 
     void reportLoss(long messages, String reason) {
         if (messages > 0) {
-            onLost.accept(messages);
+
             log.log(
                     System.Logger.Level.WARNING,
                     "spool {0}: {1} messages are lost: {2}",

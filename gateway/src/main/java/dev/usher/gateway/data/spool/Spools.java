@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +36,7 @@ public final class Spools {
     /// The spool of `listener`, the same one after a reload; null if it has none. Blocks.
     ///
     /// @throws ForeignSpoolException if it belongs to another gateway
-    public synchronized @Nullable Spool open(ListenerSettings listener, LongConsumer onLost)
-            throws ForeignSpoolException {
+    public synchronized @Nullable Spool open(ListenerSettings listener) throws ForeignSpoolException {
         var settings = listener.protocol().spool();
         if (settings == null) {
             return null;
@@ -46,7 +44,7 @@ public final class Spools {
         var folder = SpoolFolder.of(dataDir, listener);
         var spool = open.get(folder);
         if (spool == null) {
-            spool = new Spool(folder, gateway, settings.sizeBytes(), random, onLost);
+            spool = new Spool(folder, gateway, settings.sizeBytes(), random);
             var refusal = spool.refusal();
             if (refusal != null) {
                 spool.close();

@@ -23,12 +23,12 @@ public final class DirectorRuntimeState {
     private final ClusterName cluster;
     private final DirectorName name;
 
-    /// These four are changed by [InFlightSlot] only.
-    final AtomicInteger inFlight = new AtomicInteger();
+    /// Only `data.count` calls the methods that change these counters.
+    private final AtomicInteger inFlight = new AtomicInteger();
 
-    final LongAdder successes = new LongAdder();
-    final LongAdder failures = new LongAdder();
-    final LongAdder faults = new LongAdder();
+    private final LongAdder successes = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+    private final LongAdder faults = new LongAdder();
 
     private final LongAdder messages = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
@@ -81,8 +81,20 @@ public final class DirectorRuntimeState {
         return faults.sum();
     }
 
+    public void countBegun() {
+        inFlight.incrementAndGet();
+    }
+
+    public void countEnded(boolean failed, boolean atFault) {
+        inFlight.decrementAndGet();
+        (failed ? failures : successes).increment();
+        if (atFault) {
+            faults.increment();
+        }
+    }
+
     /// Counts syslog messages or datagrams that no Director had before.
-    public void countMessages(int count) {
+    public void countMessages(long count) {
         messages.add(count);
     }
 

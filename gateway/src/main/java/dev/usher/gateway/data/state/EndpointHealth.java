@@ -33,11 +33,10 @@ public final class EndpointHealth {
     /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
     public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
 
-    /// Changed by [InFlightSlot] only.
-    final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
-    /// Those in flight that are idle. Changed by [InFlightSlot] only.
-    final AtomicInteger idle = new AtomicInteger();
+    /// Those in flight that are idle.
+    private final AtomicInteger idle = new AtomicInteger();
 
     private final AtomicInteger refusalRate = new AtomicInteger();
 
@@ -143,6 +142,14 @@ public final class EndpointHealth {
     /// Null while it is not ejected.
     public @Nullable Ejection ejection() {
         return ejection.get();
+    }
+
+    public void countInFlight(int change) {
+        inFlight.addAndGet(change);
+    }
+
+    public void countIdle(int change) {
+        idle.addAndGet(change);
     }
 
     /// The number of exchanges in flight for this service.

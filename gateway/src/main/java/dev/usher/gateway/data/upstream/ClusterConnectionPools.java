@@ -10,13 +10,13 @@ import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.balance.DirectorPicker;
 import dev.usher.gateway.data.balance.DirectorQuery;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
+import dev.usher.gateway.data.count.ClusterCounts;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.EndpointOutlierDetector;
 import dev.usher.gateway.data.state.ServiceRotation;
-import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.upstream.UpstreamPools.EndpointPools;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterConnectionPools {
 
     /// The same for all snapshots with this cluster; other threads may take its counts.
-    final TrafficCounters traffic;
+    final ClusterCounts traffic;
 
     private final ClusterBalancingState balancingState;
     private final Map<ServiceName, ServicePools> services = new HashMap<>();
@@ -91,7 +91,7 @@ public final class ClusterConnectionPools {
 
     ClusterConnectionPools(
             ClusterBalancingState state,
-            TrafficCounters traffic,
+            ClusterCounts traffic,
             RandomGenerator random,
             long nowNanos,
             UpstreamPools pools) {

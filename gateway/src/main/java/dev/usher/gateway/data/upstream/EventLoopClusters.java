@@ -6,15 +6,15 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.gateway.data.count.ClusterCounts;
+import dev.usher.gateway.data.count.LoopTallies;
+import dev.usher.gateway.data.count.TrafficSample;
 import dev.usher.gateway.data.environment.DataPlaneDependencies;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.ClusterBalancingState;
 import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.data.state.RetryBudget;
-import dev.usher.gateway.data.state.TrafficCounters;
-import dev.usher.gateway.data.state.TrafficCounters.Count;
-import dev.usher.gateway.data.traffic.TrafficSample;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -30,6 +30,7 @@ public final class EventLoopClusters {
     private static final Logger LOG = System.getLogger(EventLoopClusters.class.getName());
 
     public final ReconnectTargets reconnectTargets;
+    public final LoopTallies tallies = new LoopTallies();
     private final DataPlaneDependencies shared;
     private final UpstreamPools pools;
     private final int eventLoopCount;
@@ -94,22 +95,13 @@ public final class EventLoopClusters {
 
     public TrafficLedger takeTrafficLedger(ClusterName name) {
         var cluster = clusters.get(name);
-        return cluster == null ? TrafficLedger.EMPTY : cluster.traffic.take();
+        return cluster == null ? TrafficLedger.EMPTY : cluster.traffic.takeLedger();
     }
 
     /// What was measured since the previous call.
     public TrafficSample sampleTraffic() {
         var sample = new TrafficSample();
-        clusters.forEach((name, cluster) -> {
-            var measured = sample.of(name);
-            measured.requests = cluster.traffic.sample(Count.REQUESTS_IN) + cluster.traffic.sample(Count.STREAMS_IN);
-            measured.failures = cluster.traffic.sample(Count.FAILED);
-            // A lost message counts as a failed request. The others do not count, as they would hide failed requests.
-            long lostMessages = cluster.traffic.sample(Count.MESSAGES_FAILED);
-            measured.requests += lostMessages;
-            measured.failures += lostMessages;
-            measured.messages = cluster.traffic.sample(Count.MESSAGES_HANDED_OVER);
-        });
+        clusters.forEach((name, cluster) -> cluster.traffic.sample(sample.of(name)));
         pools.addTo(sample);
         return sample;
     }
@@ -183,7 +175,7 @@ public final class EventLoopClusters {
         var next = new HashMap<ClusterName, ClusterConnectionPools>();
         for (var cluster : current.clusters().values()) {
             var previous = unlessRecreated(before.get(cluster.name()));
-            var traffic = previous == null ? new TrafficCounters() : previous.traffic;
+            var traffic = previous == null ? new ClusterCounts() : previous.traffic;
             var balancing = balancingState(cluster, previous);
             next.put(cluster.name(), new ClusterConnectionPools(balancing, traffic, random, nowNanos, pools));
         }

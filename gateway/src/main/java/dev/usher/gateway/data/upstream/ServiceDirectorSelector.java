@@ -10,12 +10,13 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.balance.DirectorQuery.Traffic;
+import dev.usher.gateway.data.count.ClusterCounts;
+import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,11 +165,14 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     @Override
-    public void count(TrafficCounters.Count count, long amount) {
+    public @Nullable ClusterCounts clusterCounts() {
         var cluster = cluster();
-        if (cluster != null) {
-            cluster.traffic.add(count, amount);
-        }
+        return cluster == null ? null : cluster.traffic;
+    }
+
+    @Override
+    public LoopTallies tallies() {
+        return clusters.tallies;
     }
 
     /// Opens TCP connections to `endpoint`; null if that no longer belongs to the service.

@@ -2,11 +2,11 @@ package dev.usher.gateway.data.upstream;
 
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.traces.TraceDirectors;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.List;
 import java.util.function.BiConsumer;

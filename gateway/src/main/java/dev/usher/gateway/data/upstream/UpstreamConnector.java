@@ -2,6 +2,7 @@ package dev.usher.gateway.data.upstream;
 
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
@@ -9,7 +10,6 @@ import dev.usher.gateway.data.relay.http.traces.SplitQueue;
 import dev.usher.gateway.data.relay.http.traces.TraceExport;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.InFlightSlot;
 import dev.usher.gateway.data.upstream.ClusterConnectionPools.ServicePools;
 import java.util.List;
 import java.util.Objects;

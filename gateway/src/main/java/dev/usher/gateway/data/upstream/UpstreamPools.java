@@ -2,6 +2,8 @@ package dev.usher.gateway.data.upstream;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.snapshot.DirectorTls;
+import dev.usher.gateway.data.count.LatencyHistogram;
+import dev.usher.gateway.data.count.TrafficSample;
 import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.ingress.ProcessFiles;
 import dev.usher.gateway.data.relay.http.HttpRelay;
@@ -9,9 +11,7 @@ import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.LatencyHistogram;
 import dev.usher.gateway.data.tls.ClientTlsContexts;
-import dev.usher.gateway.data.traffic.TrafficSample;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import java.time.Duration;

@@ -49,7 +49,7 @@ class SpoolCommandIT {
                   - {name: logs, protocol: udp, address: "127.0.0.1:0", spool: {}, target: {cluster: main, service: logs}}
                 """);
         var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
-        var spool = new Spool(gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, new Random(1), _ -> {});
+        var spool = new Spool(gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, new Random(1));
         var address = IpAddress.of(InetAddress.getLoopbackAddress());
         var origin = new SpoolOrigin(address, 7, address, 514, "", "");
         var payload = ByteBuffer.wrap(new byte[] {0, 3, 'a', '\n', 'b', 0, 1, -1});

@@ -14,7 +14,7 @@ import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorTls;
-import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.StubDirector;
@@ -203,7 +203,7 @@ class NamedDirectorIT {
             }
 
             sendUntilReceived(device, gateway, alive);
-            assertThat(gateway.messages(MessageCounters.Outcome.POSSIBLY_LOST)).isPositive();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isPositive();
         }
     }
 
@@ -219,7 +219,7 @@ class NamedDirectorIT {
             moving.set(NEW);
 
             sendUntilReceived(device, gateway, after);
-            assertThat(gateway.messages(MessageCounters.Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
         }
     }
 

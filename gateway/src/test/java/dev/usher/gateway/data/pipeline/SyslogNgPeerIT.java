@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.SyslogDaemon;
@@ -56,8 +56,8 @@ class SyslogNgPeerIT {
             gateway.awaitIdle();
             assertThat(sequences(folder))
                     .isEqualTo(IntStream.range(0, MESSAGES).boxed().toList());
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
         }
     }
 

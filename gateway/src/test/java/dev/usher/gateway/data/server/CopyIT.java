@@ -14,8 +14,8 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.FlowDatagrams;
 import dev.usher.gateway.testkit.RawClient;
@@ -261,7 +261,7 @@ class CopyIT {
             assertThat(count(gateway, "dropped")).isPositive();
             gateway.logEntry(0);
             awaitBalance(gateway, 3000);
-            assertThat(gateway.messages(MessageCounters.Outcome.DROPPED)).isZero();
+            assertThat(gateway.messages(Count.DROPPED)).isZero();
         }
     }
 
@@ -302,7 +302,7 @@ class CopyIT {
 
             assertThat(offered).isBetween(20, 40);
             assertThat(Set.copyOf(b.texts())).hasSize(offered / 2);
-            assertThat(gateway.messages(MessageCounters.Outcome.RECEIVED)).isEqualTo(60);
+            assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(60);
             gateway.dataPlane().cutAll().join();
         }
     }
@@ -319,10 +319,10 @@ class CopyIT {
                 var set = i < 18 ? FlowDatagrams.set(256, "0a000001") : FlowDatagrams.set(2, "0100000100080004");
                 device.send(gateway, FlowDatagrams.ipfix(i, 1, set));
             }
-            ConnectionFaults.await("all are read", () -> gateway.messages(MessageCounters.Outcome.RECEIVED) == 20);
+            ConnectionFaults.await("all are read", () -> gateway.messages(Count.RECEIVED) == 20);
             gateway.awaitReauthorised();
 
-            assertThat(count(gateway, "offered")).isEqualTo(gateway.messages(MessageCounters.Outcome.RELAYED) + 1);
+            assertThat(count(gateway, "offered")).isEqualTo(gateway.messages(Count.RELAYED) + 1);
             gateway.dataPlane().cutAll().join();
         }
     }

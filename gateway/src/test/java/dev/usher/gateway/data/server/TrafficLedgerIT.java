@@ -11,8 +11,6 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;
-import dev.usher.gateway.testkit.SocketDirector;
-import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGateway;
@@ -108,27 +106,6 @@ class TrafficLedgerIT {
             assertThat(second.of(gateway.directorState(director)).latency.isEmpty())
                     .isTrue();
             assertThat(take(gateway).requestsIn()).isEqualTo(2);
-        }
-    }
-
-    @Test
-    void aLostSyslogMessageIsSampledAsAFailedRequest() throws IOException {
-        try (var director = new SocketDirector("one");
-                var gateway = TestGatewayOptions.with()
-                        .directors(director)
-                        .listener("protocol: tcp, framing: lf, messages: {queue_timeout: 200ms}")
-                        .start()) {
-            gateway.setHealth("one", DirectorHealth.DOWN);
-            try (var device = Sockets.connect(gateway.port())) {
-                Sockets.write(device, "a\nb\nc\n");
-            }
-            gateway.logEntry(0);
-
-            var sample = gateway.dataPlane().sampleTraffic().join();
-
-            assertThat(sample.of(SampleClusters.EU_WEST).toStep())
-                    .as("the connection and its three messages")
-                    .isEqualTo(new TrafficStep(4, 4, 0, 0, 0, 0, 0));
         }
     }
 

@@ -12,8 +12,8 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.status.LedgerBalance;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -185,7 +185,7 @@ class UdpToTcpIT {
             assertThat(b.await(20)).isEqualTo(messages);
             gateway.stopListening();
             awaitConfirmed(gateway, 20);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isBetween(10L, 20L);
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isBetween(10L, 20L);
         }
     }
 
@@ -196,7 +196,7 @@ class UdpToTcpIT {
                 .start()) {
             killDirectorWith(gateway, numbered("m", 10));
 
-            await("the loss is counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 10);
+            await("the loss is counted", () -> gateway.messages(Count.POSSIBLY_LOST) == 10);
             device.send(gateway, "later");
             assertThat(b.await(1)).containsExactly("later");
         }
@@ -206,7 +206,7 @@ class UdpToTcpIT {
         gateway.setHealth("b", DirectorHealth.DOWN);
         send(gateway, unread);
         var connection = manual.accept();
-        await("all are written", () -> gateway.messages(Outcome.RELAYED) == unread.size());
+        await("all are written", () -> gateway.messages(Count.RELAYED) == unread.size());
         gateway.setHealth("b", DirectorHealth.UP);
         manual.stopListening();
         ConnectionFaults.reset(connection);
@@ -296,7 +296,7 @@ class UdpToTcpIT {
             assertThat(kept).isBetween(50, 70);
             assertThat(a.lines()).isEqualTo(messages.subList(0, kept));
             assertThat(gateway.ledger()).isEqualTo(new LedgerBalance(100, kept, 0, 0, 100 - kept, 0, 0));
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(100 - kept);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(100 - kept);
             assertThat(warnings.lines()).anyMatch(line -> line.contains("neither limits.queue_size nor a spool"));
         }
     }

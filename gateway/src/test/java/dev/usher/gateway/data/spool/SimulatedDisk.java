@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +33,8 @@ public final class SimulatedDisk {
     }
 
     /// Starts the spool of one process. Several may be open at once, as in a takeover.
-    public Mount open(Timers timers, long sizeBytes, LongConsumer onLost) {
-        var mount = new Mount(timers, sizeBytes, onLost);
+    public Mount open(Timers timers, long sizeBytes) {
+        var mount = new Mount(timers, sizeBytes);
         mounts.add(mount);
         return mount;
     }
@@ -79,10 +78,10 @@ public final class SimulatedDisk {
         private final SimulatedSpoolThreads threads;
         private final Spool spool;
 
-        private Mount(Timers timers, long sizeBytes, LongConsumer onLost) {
+        private Mount(Timers timers, long sizeBytes) {
             threads = new SimulatedSpoolThreads(timers, random);
             var environment = new SpoolEnvironment(storage, lockFile, threads, random, new ThrowingLog());
-            spool = new Spool(FOLDER, environment, sizeBytes, onLost);
+            spool = new Spool(FOLDER, environment, sizeBytes);
             spool.startChecks();
         }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.LedgerBalance;
-import dev.usher.gateway.data.state.MessageLedger;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.testkit.SampleCounts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,17 +36,17 @@ class SpoolFaultIT {
     Path dataDir;
 
     private final FailingStorage storage = new FailingStorage();
-    private final AtomicLong lost = new AtomicLong();
+
     private final Random random = new Random(1);
-    private MessageLedger ledger;
+    private ListenerCounts ledger;
     private Spool spool;
 
     @BeforeEach
     void open() {
         var folder = new SpoolFolder(dataDir.resolve("spool/syslog.tcp"), new ListenerName("syslog"), "tcp");
         var owner = new SpoolOwner("it", dataDir, dataDir.resolve("gateway.yaml"));
-        spool = new Spool(folder, Spool.environment(storage, folder, owner, random), 1 << 30, lost::addAndGet);
-        ledger = new MessageLedger();
+        spool = new Spool(folder, Spool.environment(storage, folder, owner, random), 1 << 30);
+        ledger = SampleCounts.ofListener();
         spool.reportTo(ledger);
     }
 
@@ -279,7 +280,7 @@ class SpoolFaultIT {
     /// Returns when the messages are written, but not synced.
     private void append(String letters) {
         for (int i = 0; i < letters.length(); i++) {
-            ledger.receive(1);
+            ledger.onOffered(1);
             var released = new CompletableFuture<Void>();
             var payload = US_ASCII.encode(letters.charAt(i) + " ".repeat(BATCH_BYTES - 88) + "\n");
             var batch = new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 0, false, 1, payload);
@@ -332,6 +333,6 @@ class SpoolFaultIT {
                 .extracting(LedgerBalance::received, LedgerBalance::waiting, LedgerBalance::spooled)
                 .containsExactly(delivered + dropped, 0L, 0L);
         assertThat(spool.status(false).replayed()).isEqualTo(delivered);
-        assertThat(lost).hasValue(dropped);
+        assertThat(ledger.total(Count.DROPPED)).isEqualTo(dropped);
     }
 }

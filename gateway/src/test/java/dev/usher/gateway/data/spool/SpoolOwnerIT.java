@@ -171,6 +171,6 @@ class SpoolOwnerIT {
         var listener = TestGatewayOptions.with()
                 .listener("protocol: tcp, framing: lf, spool: {dir: '" + root.resolve(dir) + "'}")
                 .listenerSettings(new ListenerName("agents"));
-        return Objects.requireNonNull(gateways.getLast().open(listener, _ -> {}));
+        return Objects.requireNonNull(gateways.getLast().open(listener));
     }
 }

@@ -209,7 +209,7 @@ class SpoolQueueTest {
     }
 
     private Mount open() {
-        return disk.open(time, 1 << 20, _ -> {});
+        return disk.open(time, 1 << 20);
     }
 
     private SpoolQueue queue() {

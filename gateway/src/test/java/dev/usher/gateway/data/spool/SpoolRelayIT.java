@@ -13,8 +13,8 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.FlowDatagrams;
 import dev.usher.gateway.testkit.SampleClusters;
@@ -78,7 +78,7 @@ class SpoolRelayIT {
                 assertThat(director.readNextConnection()).isEqualTo(connection);
             }
             awaitEmpty(gateway);
-            assertThat(gateway.messages(Outcome.RELAYED)).isEqualTo(3);
+            assertThat(gateway.messages(Count.RELAYED)).isEqualTo(3);
         }
     }
 
@@ -131,7 +131,7 @@ class SpoolRelayIT {
                 assertThat(status(gateway).messages()).isOne();
             }
             awaitEmpty(gateway);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isOne();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isOne();
         }
     }
 
@@ -171,7 +171,7 @@ class SpoolRelayIT {
                 var sender = Sockets.connect(gateway.port())) {
             var sending = send(sender, 8_000);
             await("the spool is full", () -> status(gateway).bytes() > 1_000_000);
-            assertThat(gateway.messages(Outcome.RECEIVED)).isLessThan(8_000);
+            assertThat(gateway.messages(Count.RECEIVED)).isLessThan(8_000);
 
             counter.listen();
             gateway.setHealth("a", DirectorHealth.UP);
@@ -271,7 +271,7 @@ class SpoolRelayIT {
             gateway.awaitPeriodicRun();
 
             var settings = TestGatewayOptions.with().listener(UDP).listenerSettings(new ListenerName("agents"));
-            var spool = Objects.requireNonNull(gateway.dataPlane().spools().open(settings, _ -> {}));
+            var spool = Objects.requireNonNull(gateway.dataPlane().spools().open(settings));
             assertThat(spool.queues()).singleElement().matches(queue -> queue.replayPermit.availablePermits() == 1);
         }
     }
@@ -318,7 +318,7 @@ class SpoolRelayIT {
 
             collector.await(2);
             assertThat(collector.texts()).containsExactly("a", "a", "b");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isEqualTo(2);
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isEqualTo(2);
         }
     }
 
@@ -342,7 +342,7 @@ class SpoolRelayIT {
             gateway.setHealth("a", DirectorHealth.UP);
             collector.await(6);
             awaitEmpty(gateway);
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
             assertThat(gateway.ledger().confirmed()).isOne();
         }
     }
@@ -362,7 +362,7 @@ class SpoolRelayIT {
                     connection.setSoLinger(text.contains("poison"), 0);
                 }
             }
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
             gateway.dataPlane().cutAll().join();
         }
     }
@@ -400,14 +400,14 @@ class SpoolRelayIT {
             for (int i = 1; i <= 24; i++) {
                 long sent = i;
                 device.send(gateway, "x".repeat(60_000));
-                await("it is read", () -> gateway.messages(Outcome.RECEIVED) == sent);
+                await("it is read", () -> gateway.messages(Count.RECEIVED) == sent);
             }
             gateway.stopListening();
 
             await(
                     "all are accounted for",
                     () -> status(gateway).messages() + status(gateway).dropped() == 24);
-            assertThat(gateway.messages(Outcome.DROPPED))
+            assertThat(gateway.messages(Count.DROPPED))
                     .isPositive()
                     .isEqualTo(status(gateway).dropped());
         }

@@ -2,11 +2,13 @@ package dev.usher.gateway.data.spool;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.spool.SimulatedDisk.Mount;
 import dev.usher.gateway.data.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.spool.SpoolHistory.Entry;
 import dev.usher.gateway.data.spool.SpoolHistory.Progress;
-import dev.usher.gateway.data.state.MessageLedger;
+import dev.usher.gateway.testkit.SampleCounts;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -160,16 +162,15 @@ final class SpoolSimulation {
 
     private final class Gateway {
         final int id = ++started;
-        final MessageLedger ledger = new MessageLedger();
+        final ListenerCounts ledger = SampleCounts.ofListener();
         final Mount mount;
         final List<QueueUser> users;
         boolean wantsSockets;
         boolean hasSockets;
-        long lost;
 
         Gateway() {
             note("starts");
-            mount = disk.open(time, sizeBytes, messages -> lost += messages);
+            mount = disk.open(time, sizeBytes);
             mount.spool().reportTo(ledger);
             users = List.of(
                     new QueueUser(this, mount.spool().queue("a")),
@@ -228,7 +229,10 @@ final class SpoolSimulation {
             users.forEach(QueueUser::forgetReads);
             var status = mount.spool().status(false);
             history.check(status.damaged() <= history.damagedMax(), "counts a loss that is none", status);
-            history.check(lost == status.damaged() + status.dropped(), "reports another loss than it counts", status);
+            history.check(
+                    ledger.total(Count.DROPPED) == status.damaged() + status.dropped(),
+                    "reports another loss than it counts",
+                    status);
         }
 
         void check() {
@@ -265,7 +269,7 @@ final class SpoolSimulation {
             }
             var entry = history.add(gateway.id, queue.name, random.nextInt(1, 4));
             gateway.note("appends " + entry);
-            gateway.ledger.receive(entry.messages);
+            gateway.ledger.onOffered(entry.messages);
             var payload = ByteBuffer.allocate(random.nextInt(Integer.BYTES, payloadBytesMax))
                     .putInt(0, entry.id);
             var batch = new SpoolBatch(ORIGIN, Kind.DATAGRAMS, time.epochMillis(), false, entry.messages, payload);

@@ -242,7 +242,7 @@ class SpoolStoreIT {
         var listener = TestGatewayOptions.with()
                 .listener("protocol: tcp, framing: lf, spool: {dir: '" + elsewhere + "'}")
                 .listenerSettings(new ListenerName("agents"));
-        append(Objects.requireNonNull(before.open(listener, _ -> {})), "a\n");
+        append(Objects.requireNonNull(before.open(listener)), "a\n");
         before.close();
         var after = new Spools(owner(), new Random(2), _ -> true);
 
@@ -275,7 +275,7 @@ class SpoolStoreIT {
     }
 
     private Spool open() {
-        opened.add(new Spool(folder(), owner(), 1 << 30, new Random(opened.size()), _ -> {}));
+        opened.add(new Spool(folder(), owner(), 1 << 30, new Random(opened.size())));
         return opened.getLast();
     }
 

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.state;
 import static dev.usher.gateway.testkit.SeededRuns.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.state.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.util.ArrayList;

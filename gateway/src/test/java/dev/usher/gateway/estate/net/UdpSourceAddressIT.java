@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
@@ -126,7 +126,7 @@ class UdpSourceAddressIT {
             gateway.setHealth("a", DirectorHealth.UP);
 
             assertThat(director.await(0).text()).isEqualTo("2");
-            await("the first is given up", () -> gateway.messages(Outcome.DROPPED) == 1);
+            await("the first is given up", () -> gateway.messages(Count.DROPPED) == 1);
             gateway.dataPlane().cutAll().join();
         }
     }

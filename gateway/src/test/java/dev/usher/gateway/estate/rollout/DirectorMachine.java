@@ -125,8 +125,8 @@ final class DirectorMachine implements AutoCloseable {
         EstateFiles.setPresent(folder.resolve("unhealthy-" + version), !healthy);
     }
 
-    void refuseEventsAt(String version) {
-        EstateFiles.setPresent(folder.resolve("refusing-" + version), true);
+    void refuseEventsAt(String version, int status) {
+        EstateFiles.setPresent(folder.resolve("refusing-" + version + "-" + status), true);
     }
 
     void setHoldsRequests(boolean holds) {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests rollouts that the `update` section starts, with three Directors behind one gateway on SQLite.
 @Tag("soak")
@@ -75,10 +77,11 @@ class TriggeredRolloutIT {
         }
     }
 
-    @Test
-    void aReleaseThatIsHealthyButRefusesRequestsIsRolledBack() {
+    @ParameterizedTest
+    @ValueSource(ints = {503, 404})
+    void aReleaseThatIsHealthyButRefusesRequestsIsRolledBack(int status) {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
-            rollout.machines().forEach(machine -> machine.refuseEventsAt(rollout.to()));
+            rollout.machines().forEach(machine -> machine.refuseEventsAt(rollout.to(), status));
 
             rollout.soak(Duration.ofHours(1)).setUpdate(JsonObject.of("method", "immediate"));
 

@@ -55,7 +55,9 @@ public final class VersionedDirector {
             case "/hold" -> hold(request);
             case "/events" ->
                 request.body().onSuccess(body -> {
-                    if (Files.exists(folder.resolve("refusing-" + version))) {
+                    if (Files.exists(folder.resolve("refusing-" + version + "-404"))) {
+                        request.response().setStatusCode(404);
+                    } else if (Files.exists(folder.resolve("refusing-" + version + "-503"))) {
                         // With Retry-After, so that no ejection notices it.
                         request.response().setStatusCode(503).putHeader("Retry-After", "0");
                     } else {

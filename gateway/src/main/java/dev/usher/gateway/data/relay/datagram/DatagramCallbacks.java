@@ -4,10 +4,10 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +70,11 @@ public interface DatagramCallbacks {
     /// The endpoint's port is closed, or its host cannot be found or reached.
     void onUnreachable(EndpointHealth endpoint, String reason);
 
+    /// Logs datagrams that are counted already.
     void onDropped(DatagramDrop drop);
 
     /// Counts a datagram that was not accepted for its sender; [#onDropped] follows.
     default void onRefused(IpAddress source, RejectionCause cause, int bytes) {}
-
-    /// Counts accepted datagrams for their sender, at the end of the round in which they came.
-    default void onReceived(IpAddress source, long datagrams, long bytes) {}
 
     /// The templates of an exporter were forgotten, as `director` was the second to fail after getting them.
     void onReplayAbandoned(IpAddress source, DirectorName director);

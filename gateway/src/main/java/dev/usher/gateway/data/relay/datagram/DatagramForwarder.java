@@ -295,8 +295,13 @@ final class DatagramForwarder implements DatagramOutlet, DatagramSink {
     }
 
     @Override
+    public RejectionCause dropCause() {
+        return closeCause == null ? waitCause() : closeCause;
+    }
+
+    @Override
     public void onDropped(int datagrams) {
-        logDrop(datagrams, closeCause == null ? waitCause() : closeCause, openFailure);
+        logDrop(datagrams, dropCause(), openFailure);
     }
 
     @Override

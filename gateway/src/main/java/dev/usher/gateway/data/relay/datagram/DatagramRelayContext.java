@@ -5,11 +5,11 @@ import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.DatagramCounters;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramPolicy;
 import dev.usher.gateway.data.delivery.DeliveryLoop;
-import dev.usher.gateway.data.state.CopyCounters;
-import dev.usher.gateway.data.state.DatagramCounters;
 import io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -67,10 +67,11 @@ public final class DatagramRelayContext {
     }
 
     /// The same for a copy, which has its own counters too.
-    public DatagramRelayContext forCopy(CopyTarget target, DatagramCallbacks ofCopy, CopyCounters copies) {
+    public DatagramRelayContext forCopy(
+            CopyTarget target, DatagramCallbacks ofCopy, ListenerCounts copies, DatagramCounters templates) {
         var copied = settings.forCopy(target);
-        var dropping = new DatagramBacklogs(DatagramPolicy.ofCopy(copied), copied.queueBytes(), copies.messages, loop);
-        return new DatagramRelayContext(binding(), copied, dropping, ofCopy, copies.datagrams);
+        var dropping = new DatagramBacklogs(DatagramPolicy.ofCopy(copied), copied.queueBytes(), copies, loop);
+        return new DatagramRelayContext(binding(), copied, dropping, ofCopy, templates);
     }
 
     private Binding binding() {

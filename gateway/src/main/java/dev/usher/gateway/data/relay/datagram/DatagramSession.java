@@ -4,6 +4,9 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DatagramSource;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.RouteQueue;
@@ -12,16 +15,14 @@ import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBuf;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /// An authorised source: adds its address to its datagrams, counts them, and relays replies. *Confined to one event
 /// loop.*
-final class DatagramSession implements DatagramSink.Content {
+final class DatagramSession implements DatagramSink.Content, TrafficCounter.Origin {
 
     private static final int OPTIONS_IDLE_FACTOR = 3;
     private static final byte[] NO_PREFIX = {};
@@ -93,6 +94,16 @@ final class DatagramSession implements DatagramSink.Content {
         this.account = context.callbacks.acquireAccount(key.source());
         this.forwarder = ownSocket ? new DatagramForwarder(context, this, directors) : null;
         reroute(directors);
+    }
+
+    @Override
+    public IpAddress source() {
+        return key.source();
+    }
+
+    @Override
+    public DeviceAccount account() {
+        return account;
     }
 
     DirectorSelector directors() {
@@ -210,7 +221,7 @@ final class DatagramSession implements DatagramSink.Content {
     /// Counts and logs one datagram that was never queued.
     void reportDropped(RejectionCause cause, String detail) {
         countLost(1);
-        context.backlogs.countDropped(directors, 1);
+        context.backlogs.countDropped(directors, cause, 1, key.source());
         context.callbacks.onDropped(new DatagramDrop(directors.routed(), key.source(), cause, 1, detail));
     }
 
@@ -225,10 +236,9 @@ final class DatagramSession implements DatagramSink.Content {
     /// Adds what was relayed since the last call to the metrics, the top senders and the Device's account.
     private void count() {
         if (hasUncounted()) {
-            account.add(uncountedBytes, uncountedDatagrams, context.loop.nowNanos());
-            context.backlogs.accounting(directors).count(Outcome.RECEIVED, uncountedDatagrams);
-            context.backlogs.messages.bytesIn.add(uncountedBytes);
-            context.callbacks.onReceived(key.source(), uncountedDatagrams, uncountedBytes);
+            context.backlogs
+                    .accounting(directors)
+                    .onReceived(this, uncountedDatagrams, uncountedBytes, context.loop.nowNanos());
             datagrams += uncountedDatagrams;
             bytesIn += uncountedBytes;
             uncountedDatagrams = 0;
@@ -304,7 +314,7 @@ final class DatagramSession implements DatagramSink.Content {
         }
         lastNanos = context.loop.nowNanos();
         bytesOut += datagram.readableBytes();
-        context.backlogs.messages.bytesOut.add(datagram.readableBytes());
+        context.backlogs.accounting(directors).onSentToDevice(datagram.readableBytes());
         return true;
     }
 

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.address.HostLookup;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.delivery.DatagramOutlet;
 import dev.usher.gateway.data.delivery.DatagramQueue;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.InFlightSlot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,7 +98,7 @@ final class DirectorSocket {
 
     /// Notes that datagrams of Devices were sent.
     void onSent(int datagrams) {
-        slot.director().countMessages(datagrams);
+
         if (context.relaysReplies()) {
             awaitedReplies = (awaitsReply() ? awaitedReplies : 0) + datagrams;
         }

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.flow;
 
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.count.DatagramCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -2,14 +2,14 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.BacklogOwner;
-import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class SyslogCopy {
 
     private final SyslogSettings settings;
-    private final MessageAccounting accounting;
+    private final TrafficCounter accounting;
     private final SyslogFrameWriter writer;
     private final SyslogBacklogs backlogs;
 
@@ -36,10 +36,10 @@ public final class SyslogCopy {
     public SyslogCopy(
             SyslogSettings settings,
             UpstreamCallbacks upstream,
-            MessageCounters counters,
+            ListenerCounts counters,
             @Nullable SyslogOriginInserter origin) {
         this.settings = settings;
-        this.accounting = new MessageAccounting(counters, upstream.directors());
+        this.accounting = new TrafficCounter(counters, upstream.directors());
         this.writer = new SyslogFrameWriter(origin, settings);
 
         var overflow = new Overflow.Drop(settings.queueTimeout(), settings.queueTimeout());
@@ -59,7 +59,7 @@ public final class SyslogCopy {
     }
 
     private void countAdded() {
-        accounting.count(MessageCounters.Outcome.RECEIVED, uncounted);
+        accounting.onReceived(uncounted);
         uncounted = 0;
     }
 

@@ -1,9 +1,10 @@
 package dev.usher.gateway.data.relay.syslog;
 
-import dev.usher.gateway.data.delivery.MessageAccounting;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.buffer.ByteBuf;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ final class SyslogIntake implements SyslogFramer.Sink {
     final SyslogFramer framer;
 
     private final TcpRelayCallbacks callbacks;
-    private final MessageAccounting accounting;
+    private final TrafficCounter accounting;
     private final SyslogFrameWriter writer;
     private final SyslogBacklogs backlogs;
     private final BooleanSupplier readWhileFull;
@@ -33,7 +34,7 @@ final class SyslogIntake implements SyslogFramer.Sink {
     /// @param readWhileFull whether the Device is read only so that what is lost is counted
     SyslogIntake(
             TcpRelayCallbacks callbacks,
-            MessageAccounting accounting,
+            TrafficCounter accounting,
             SyslogFrameWriter writer,
             SyslogBacklogs backlogs,
             BooleanSupplier readWhileFull) {
@@ -94,14 +95,14 @@ final class SyslogIntake implements SyslogFramer.Sink {
         uncountedDrops--;
         if (truncated || cutBytes > 0) {
             onDiscarded(cutBytes, 0);
-            accounting.count(Outcome.TRUNCATED, 1);
+            accounting.onTruncated(callbacks.source());
             callbacks.onMessageTruncated();
         }
     }
 
     @Override
     public void onDiscarded(long bytes, int messages) {
-        accounting.listener().discardedBytes.add(bytes);
+        accounting.onDiscarded(bytes);
         uncountedMessages += messages;
         uncountedMalformed += messages;
         callbacks.onMessagesLost(messages, "a length was malformed, or its message did not follow");
@@ -114,11 +115,12 @@ final class SyslogIntake implements SyslogFramer.Sink {
     /// To be called after the framer has run. Returns whether any message that it holds began with that run.
     boolean countReceived(int bytes, long nowNanos) {
         boolean began = uncountedMessages > 0 || reportedHeldBytes == 0;
-        accounting.count(Outcome.RECEIVED, uncountedMessages);
+
         if (bytes > 0 || uncountedMessages > 0) {
             callbacks.onReceived(bytes, uncountedMessages, nowNanos);
         }
-        accounting.count(Outcome.DROPPED, uncountedDrops + uncountedMalformed);
+        accounting.onDropped(Trouble.GIVEN_UP, uncountedDrops, callbacks.source());
+        accounting.onDropped(RejectionCause.BAD_REQUEST.code(), uncountedMalformed, callbacks.source());
         callbacks.onMessagesLost(uncountedDrops, "there was no room for them");
         uncountedMessages = 0;
         uncountedDrops = 0;

@@ -3,10 +3,11 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.BatchOrigins;
-import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SpoolOverflow;
 import dev.usher.gateway.data.delivery.SpoolTurn;
@@ -95,7 +96,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             TcpPeer device,
             TcpRelayCallbacks callbacks,
             ListenerSettings listener,
-            MessageAccounting accounting,
+            TrafficCounter accounting,
             @Nullable SyslogOriginInserter origin) {
         this.device = device;
         this.callbacks = callbacks;
@@ -265,6 +266,11 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         var source = spool.origin().source();
         return new SpoolOverflow(
                 spool.spool(), source, new SpoolTurn.OfConnection(source, spool.place()), settings.queueTimeout());
+    }
+
+    @Override
+    public IpAddress source() {
+        return callbacks.source();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.spool.ConnectionOrder;
@@ -23,6 +24,8 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
     ///
     /// @param done gets null once `peer` can be used, or why it cannot
     void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
+
+    IpAddress source();
 
     /// Null if the listener has no spool.
     @Nullable

@@ -2,8 +2,8 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.CloseJudge;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +28,7 @@ class DeliveryScenariosTest {
             pass(gateway, 1_200);
         }
 
-        assertThat(gateway.counters.ledger.balance().spooled()).isZero();
+        assertThat(gateway.counters.balance().spooled()).isZero();
     }
 
     @Test
@@ -44,7 +44,7 @@ class DeliveryScenariosTest {
         gateway.receive(0, 4);
         pass(gateway, 1_500);
 
-        assertThat(gateway.counters.of(Outcome.RELAYED).sum()).isEqualTo(10);
+        assertThat(gateway.counters.total(Count.RELAYED)).isEqualTo(10);
     }
 
     @ParameterizedTest
@@ -61,7 +61,7 @@ class DeliveryScenariosTest {
         }
         pass(gateway, 25_000);
 
-        assertThat(gateway.counters.ledger.balance().confirmed()).isEqualTo(10_002);
+        assertThat(gateway.counters.balance().confirmed()).isEqualTo(10_002);
     }
 
     @Test
@@ -74,7 +74,7 @@ class DeliveryScenariosTest {
         gateway.receive(0, 200);
         pass(gateway, 30_000);
 
-        assertThat(gateway.counters.of(Outcome.POSSIBLY_DUPLICATED).sum()).isZero();
+        assertThat(gateway.counters.total(Count.POSSIBLY_DUPLICATED)).isZero();
     }
 
     @Test
@@ -82,14 +82,14 @@ class DeliveryScenariosTest {
         var gateway = start(SimulatedSetup.Transport.UDP_TO_TCP, 0, 1);
         gateway.world.directors.getFirst().drained = true;
         gateway.receive(0, 1);
-        while (gateway.counters.of(Outcome.DROPPED).sum() == 0) {
+        while (gateway.counters.total(Count.DROPPED) == 0) {
             gateway.world.time.step();
         }
 
         gateway.receive(0, 1);
         pass(gateway, 2_000);
 
-        assertThat(gateway.counters.ledger.balance().waiting()).isOne();
+        assertThat(gateway.counters.balance().waiting()).isOne();
     }
 
     @Test
@@ -103,7 +103,7 @@ class DeliveryScenariosTest {
         }
 
         assertThat(gateway.bufferedBytes).isLessThan(300_000);
-        assertThat(gateway.counters.of(Outcome.DROPPED).sum()).isPositive();
+        assertThat(gateway.counters.total(Count.DROPPED)).isPositive();
     }
 
     @Test
@@ -144,8 +144,8 @@ class DeliveryScenariosTest {
         gateway.world.directors.getFirst().become(SimulatedCollector.Condition.RUNNING);
         pass(gateway, 40_000);
 
-        assertThat(gateway.counters.ledger.balance().confirmed()).isEqualTo(2);
-        assertThat(gateway.counters.of(Outcome.POSSIBLY_DUPLICATED).sum()).isZero();
+        assertThat(gateway.counters.balance().confirmed()).isEqualTo(2);
+        assertThat(gateway.counters.total(Count.POSSIBLY_DUPLICATED)).isZero();
     }
 
     /// With a `tcp` check, and messages that are dealt out to all Directors.

@@ -46,7 +46,7 @@ class DeliverySim {
     @Tag("soak")
     @Tag("simulations")
     @CsvSource(textBlock = """
-            delivery.MessageAccounting.move,           0, does not drain
+            count.TrafficCounter.onSettled,           0, does not drain
             delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
             delivery.DatagramBacklogs.countDropped,    0, does not drain
             delivery.DatagramBacklogs.hasRoom,         1, too much memory

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -118,7 +118,7 @@ public final class DeliverySimulation {
         long inDoubt = world.setup.resend() ? 0 : Integer.MAX_VALUE;
         held = running.isEmpty() || time.millis() <= adoptedMillis ? unadopted : 0;
         for (var process : running) {
-            var ledger = process.counters.ledger.balance();
+            var ledger = process.counters.balance();
             boolean balances = ledger.confirmed() >= 0
                     && ledger.waiting() >= 0
                     && ledger.spooled() >= 0
@@ -128,7 +128,7 @@ public final class DeliverySimulation {
             held += ledger.waiting() + ledger.spooled();
             inDoubt += process.messagesInDoubt();
             lost += lostBy(process);
-            duplicated += process.counters.of(Outcome.POSSIBLY_DUPLICATED).sum();
+            duplicated += process.counters.total(Count.POSSIBLY_DUPLICATED);
             process.checkMemory();
         }
         audit.check(received, held + inDoubt, lost, duplicated);
@@ -136,8 +136,7 @@ public final class DeliverySimulation {
     }
 
     private static long lostBy(SimulatedProcess process) {
-        return process.counters.of(Outcome.DROPPED).sum()
-                + process.counters.of(Outcome.POSSIBLY_LOST).sum();
+        return process.counters.total(Count.DROPPED) + process.counters.total(Count.POSSIBLY_LOST);
     }
 
     private void send() {
@@ -325,9 +324,9 @@ public final class DeliverySimulation {
         var ended =
                 running.stream().filter(each -> !each.timers.running).findAny().orElseThrow();
         running.remove(ended);
-        earlierReceived += ended.counters.of(Outcome.RECEIVED).sum();
+        earlierReceived += ended.counters.total(Count.RECEIVED);
         earlierLost += lostBy(ended);
-        earlierDuplicated += ended.counters.of(Outcome.POSSIBLY_DUPLICATED).sum();
+        earlierDuplicated += ended.counters.total(Count.POSSIBLY_DUPLICATED);
         unadopted = world.stored().size();
         adoptedMillis = time.millis() + ADOPTION_MILLIS;
     }

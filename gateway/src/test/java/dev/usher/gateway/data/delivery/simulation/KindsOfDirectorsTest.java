@@ -31,7 +31,7 @@ class KindsOfDirectorsTest {
             }
             gateway.world.time.pass(35_000);
 
-            assertThat(gateway.counters.ledger.balance().confirmed()).isEqualTo(20);
+            assertThat(gateway.counters.balance().confirmed()).isEqualTo(20);
         }
     }
 
@@ -120,7 +120,7 @@ class KindsOfDirectorsTest {
 
         send(gateway, 7);
 
-        assertThat(gateway.counters.ledger.balance().waiting()).as("about 3 s").isBetween(40L, 70L);
+        assertThat(gateway.counters.balance().waiting()).as("about 3 s").isBetween(40L, 70L);
     }
 
     private static void send(SimulatedProcess gateway, int seconds) {
@@ -139,15 +139,15 @@ class KindsOfDirectorsTest {
         gateway.receive(0, 1);
         gateway.world.time.pass(2_000);
         gateway.receive(1, 1);
-        assertThat(gateway.counters.ledger.balance().waiting()).isEqualTo(2);
+        assertThat(gateway.counters.balance().waiting()).isEqualTo(2);
 
         gateway.memoryFill = 0.97;
         gateway.world.time.pass(1_000);
-        assertThat(gateway.counters.ledger.balance().waiting()).isOne();
+        assertThat(gateway.counters.balance().waiting()).isOne();
 
         gateway.memoryFill = 1;
         gateway.world.time.pass(1_000);
-        assertThat(gateway.counters.ledger.balance().waiting()).isZero();
+        assertThat(gateway.counters.balance().waiting()).isZero();
     }
 
     private static SimulatedProcess start(Transport transport, int spoolBytes, Traits traits) {

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.Replay;
@@ -15,7 +16,6 @@ import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.spool.SpoolQueue;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -103,7 +103,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
     }
 
     @Override
-    public final MessageCounters counters() {
+    public final ListenerCounts counters() {
         return process.counters;
     }
 

@@ -1,13 +1,16 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.TrafficLedger;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.spool.SimulatedDisk;
 import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.MessageCounters;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.testkit.SampleCounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +29,7 @@ final class SimulatedProcess {
     final SimulatedRoutes routes;
     final Executor eventLoop;
     final DirectorConnections connections = new DirectorConnections();
-    final MessageCounters counters = new MessageCounters();
+    final ListenerCounts counters = SampleCounts.ofListener();
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
     long bufferedBytes;
     double memoryFill;
@@ -46,11 +49,9 @@ final class SimulatedProcess {
         this.timers = world.time.new OfProcess();
         this.eventLoop = task -> timers.after(Duration.ZERO, task);
         this.routes = new SimulatedRoutes(world);
-        this.mount = world.setup.hasSpool()
-                ? world.disk.open(timers, world.setup.spoolBytes(), counters.of(Outcome.DROPPED)::add)
-                : null;
+        this.mount = world.setup.hasSpool() ? world.disk.open(timers, world.setup.spoolBytes()) : null;
         if (mount != null) {
-            mount.spool().reportTo(counters.ledger);
+            mount.spool().reportTo(counters);
         }
         replaceListener();
         timers.every(Duration.ofMillis(SimulatedHealth.TICK_MILLIS), this::runPeriodicTasks);
@@ -143,7 +144,7 @@ final class SimulatedProcess {
             if (mount != null) {
                 mount.close();
             }
-            var ledger = counters.ledger.balance();
+            var ledger = counters.balance();
             MessageAudit.require(
                     ledger.waiting() == 0 && bufferedBytes == 0, "the ledger does not balance after a stop", ledger);
             for (var each : routes.all) {
@@ -154,7 +155,8 @@ final class SimulatedProcess {
     }
 
     void kill() {
-        world.note("ends with", counters.ledger.balance());
+        checkViewsAgree();
+        world.note("ends with", counters.balance());
         timers.running = false;
         if (mount != null) {
             mount.kill();
@@ -168,6 +170,32 @@ final class SimulatedProcess {
             messages += listener.messagesInDoubt();
         }
         return messages;
+    }
+
+    /// The metrics, both ledgers and the causes of the status must tell of the same loss.
+    private void checkViewsAgree() {
+        routes.tallies.handOver();
+        var step = counters.endStep(0);
+        long lost = counters.total(Count.DROPPED) + counters.total(Count.POSSIBLY_LOST);
+        long withCause = step.tally().troubles().values().stream()
+                .mapToLong(Trouble.Occurrences::all)
+                .sum();
+        long ofSpool = step.tally().troubles().entrySet().stream()
+                .filter(each -> each.getKey().cluster() == null)
+                .mapToLong(each -> each.getValue().all())
+                .sum();
+        var ofClusters = routes.counts.takeLedger().messages();
+        var expected = new TrafficLedger.Messages(
+                step.balance().received() - step.balance().adopted(),
+                counters.total(Count.RELAYED),
+                lost - ofSpool,
+                counters.total(Count.POSSIBLY_DUPLICATED));
+        MessageAudit.require(
+                withCause == lost
+                        && ofClusters.equals(expected)
+                        && (step.balance().dropped() == lost || step.balance().confirmed() == 0),
+                "the views disagree",
+                step.balance());
     }
 
     void checkMemory() {

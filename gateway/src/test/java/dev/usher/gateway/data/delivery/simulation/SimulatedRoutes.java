@@ -9,11 +9,12 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.count.ClusterCounts;
+import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.state.DirectorHealth;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.TrafficCounters;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.util.ArrayList;
@@ -37,6 +38,8 @@ final class SimulatedRoutes {
             List.of(DirectorHealth.UP, DirectorHealth.SLOW, DirectorHealth.SILENT);
 
     final List<SimulatedHealth> all;
+    final ClusterCounts counts = new ClusterCounts();
+    final LoopTallies tallies = new LoopTallies();
 
     private final SimulatedWorld world;
     private final List<SimulatedHealth> main;
@@ -208,6 +211,13 @@ final class SimulatedRoutes {
         }
 
         @Override
-        public void count(TrafficCounters.Count count, long amount) {}
+        public ClusterCounts clusterCounts() {
+            return counts;
+        }
+
+        @Override
+        public LoopTallies tallies() {
+            return tallies;
+        }
     }
 }

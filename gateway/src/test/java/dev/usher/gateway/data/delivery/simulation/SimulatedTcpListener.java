@@ -2,9 +2,9 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.BatchOrigins;
-import dev.usher.gateway.data.delivery.MessageAccounting;
 import dev.usher.gateway.data.delivery.MessageShape;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SpoolOverflow;
@@ -13,7 +13,6 @@ import dev.usher.gateway.data.delivery.SyslogBacklogs;
 import dev.usher.gateway.data.spool.ConnectionOrder;
 import dev.usher.gateway.data.spool.SpoolOrigin;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +92,7 @@ final class SimulatedTcpListener extends SimulatedListener {
         private final int device;
         private final IpAddress source;
         private final SimulatedRoutes.Selector directors = process.routes.new Selector();
-        private final MessageAccounting accounting = new MessageAccounting(process.counters, directors);
+        private final TrafficCounter accounting = new TrafficCounter(process.counters, directors);
 
         private final ConnectionOrder.Place place;
         private final SyslogBacklogs backlogs;
@@ -131,7 +130,7 @@ final class SimulatedTcpListener extends SimulatedListener {
                 queue.append(1, bytes.length + 1, 24, false).writeBytes(bytes).writeByte('\n');
                 queue.onAppended(message.hasPriority ? MessageShape.USUAL : MessageShape.WITHOUT_PRIORITY);
             }
-            accounting.count(Outcome.RECEIVED, messages);
+            accounting.onReceived(messages);
             backlogs.advance();
         }
 

@@ -4,6 +4,9 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.count.DatagramCounters;
+import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramPolicy;
 import dev.usher.gateway.data.delivery.DeliveryLoop;
@@ -19,11 +22,8 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.SimulatedUdpSocket;
 import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.DatagramCounters;
-import dev.usher.gateway.data.state.DeviceAccount;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -83,7 +83,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
                     world.audit.receive(sender).bytes());
         }
         if (world.setup.queueBytes() < SimulatedSetup.AMPLE_BYTES
-                && process.counters.of(Outcome.RECEIVED).sum() + messages > COPIES_MIN) {
+                && process.counters.total(Count.RECEIVED) + messages > COPIES_MIN) {
             world.audit.allowCountedLosses();
         }
         long bytesMax =
@@ -113,8 +113,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
 
     @Override
     void finish() {
-        if (settings.protocol().syslog() == null
-                && process.counters.ledger.balance().spooled() > 0) {
+        if (settings.protocol().syslog() == null && process.counters.balance().spooled() > 0) {
             // A replay that ends keeps only its last datagrams, and counts the others if their Director fails.
             world.audit.allowCountedLosses();
         }

@@ -4,7 +4,7 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -57,7 +57,7 @@ class FlowCollectorsIT {
             firstWithRecords(all, drained).close();
             exporter.send(gateway, export.get(6));
             await("the dead collector is ejected", () -> !gateway.ejected().isEmpty());
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isPositive();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isPositive();
             send(exporter, gateway, export.subList(7, export.size()));
 
             awaitDecoded(all, FLOWS - records(export.get(6)));

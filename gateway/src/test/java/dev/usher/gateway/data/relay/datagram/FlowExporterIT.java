@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;
@@ -117,7 +117,7 @@ class FlowExporterIT extends UdpFixture {
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
             device.send(gateway, netflow(2, 1, 6, OPTIONS));
             IntStream.range(256, 276).forEach(domain -> device.send(gateway, netflow(2, 1, domain, TEMPLATE, DATA)));
-            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 21);
+            await("all are read", () -> gateway.messages(Count.RECEIVED) == 21);
 
             gateway.setHealth("a", DirectorHealth.UP);
 

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.relay.datagram.FlowCollector.Program;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
@@ -81,7 +81,7 @@ class FlowFiguresIT extends UdpFixture {
 
     private void sendFlows(TestGateway gateway, List<Router> routers) {
         routers.forEach(Router::sendFlow);
-        await("all are relayed", () -> gateway.messages(Outcome.RELAYED) == sent);
+        await("all are relayed", () -> gateway.messages(Count.RELAYED) == sent);
     }
 
     private static void awaitRefreshTime() {

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;
@@ -68,7 +68,7 @@ class FlowRelayIT extends UdpFixture {
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
             router.send(gateway, ipfix(0, 1, DATA));
             router.send(gateway, ipfix(1, 1, CHANGED));
-            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 3);
+            await("all are read", () -> gateway.messages(Count.RECEIVED) == 3);
 
             gateway.setHealth("a", DirectorHealth.UP);
 
@@ -111,7 +111,7 @@ class FlowRelayIT extends UdpFixture {
         try (var gateway = both("flow: ipfix").healthUnknown().start()) {
             gateway.setHealth("a", DirectorHealth.UP);
             router.send(gateway, ipfix(0, 1, DATA));
-            await("it is read", () -> gateway.messages(Outcome.RECEIVED) == 1);
+            await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
             gateway.awaitReauthorised();
 
             gateway.setHealth("b", DirectorHealth.UP);

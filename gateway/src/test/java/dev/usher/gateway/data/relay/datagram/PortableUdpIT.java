@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.time.FreePorts;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
@@ -50,7 +50,7 @@ class PortableUdpIT extends UdpFixture {
             a.await(48);
             assertThat(a.texts())
                     .isEqualTo(sent.stream().filter(text -> !text.isEmpty()).toList());
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(1);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(1);
         }
     }
 

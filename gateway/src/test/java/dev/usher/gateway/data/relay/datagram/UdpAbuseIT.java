@@ -6,7 +6,7 @@ import static dev.usher.gateway.testkit.FlowDatagrams.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;
 import io.netty.channel.unix.Socket;
@@ -104,7 +104,7 @@ class UdpAbuseIT extends UdpFixture {
         try (var gateway = one("session: source").start()) {
             a.close();
             device.send(gateway, "refused");
-            await("it is refused", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 1);
+            await("it is refused", () -> gateway.messages(Count.POSSIBLY_LOST) == 1);
             gateway.awaitReauthorised();
             assertThat(gateway.ejected()).isEmpty();
 

@@ -3,8 +3,8 @@ package dev.usher.gateway.data.relay.datagram;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class UdpBacklogIT extends UdpFixture {
             texts.subList(30, 40).forEach(text -> device.send(gateway, text));
             awaitReceived(gateway, 40);
 
-            assertThat(gateway.messages(Outcome.RELAYED)).isEqualTo(1);
+            assertThat(gateway.messages(Count.RELAYED)).isEqualTo(1);
             passTimeUntilRelayed(gateway, 40);
             a.await(39);
             assertThat(a.texts()).isEqualTo(texts);
@@ -45,13 +45,13 @@ class UdpBacklogIT extends UdpFixture {
         try (var gateway = withoutDirector("timeouts: {queue: 10s}")) {
             texts.forEach(text -> peer("127.0.0.3", 0).send(gateway, text));
             returnAfter(gateway, 40);
-            assertThat(gateway.messages(Outcome.RELAYED)).isEqualTo(1);
+            assertThat(gateway.messages(Count.RELAYED)).isEqualTo(1);
 
             time.skip(Duration.ofSeconds(11));
             gateway.awaitReauthorised();
 
             passTimeUntilRelayed(gateway, 40);
-            assertThat(gateway.messages(Outcome.DROPPED)).isZero();
+            assertThat(gateway.messages(Count.DROPPED)).isZero();
         }
     }
 
@@ -82,7 +82,7 @@ class UdpBacklogIT extends UdpFixture {
             a.await(40);
             assertThat(a.texts()).startsWith(texts.toArray(String[]::new));
             passTimeUntilRelayed(gateway, 43);
-            assertThat(gateway.messages(Outcome.DROPPED)).isZero();
+            assertThat(gateway.messages(Count.DROPPED)).isZero();
         }
     }
 
@@ -112,14 +112,14 @@ class UdpBacklogIT extends UdpFixture {
     }
 
     private static void awaitReceived(TestGateway gateway, int datagrams) {
-        await("all are read", () -> gateway.messages(Outcome.RECEIVED) == datagrams);
+        await("all are read", () -> gateway.messages(Count.RECEIVED) == datagrams);
         gateway.awaitReauthorised();
     }
 
     private void passTimeUntilRelayed(TestGateway gateway, int datagrams) {
         await("all are sent", () -> {
             time.skip(Duration.ofMillis(10));
-            return gateway.messages(Outcome.RELAYED) == datagrams;
+            return gateway.messages(Count.RELAYED) == datagrams;
         });
     }
 }

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.SampleExchanges;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ class UdpLimitsIT extends UdpFixture {
 
             assertThat(a.await(3).text()).isEqualTo("quiet");
             awaitRefused(gateway, "rate_limited", 7);
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(7);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(7);
         }
     }
 
@@ -126,16 +126,16 @@ class UdpLimitsIT extends UdpFixture {
             for (int i = 1; i <= 4; i++) {
                 device.send(gateway, "x".repeat(60_000));
                 int sent = i;
-                await("it is read", () -> gateway.messages(Outcome.RECEIVED) == sent);
+                await("it is read", () -> gateway.messages(Count.RECEIVED) == sent);
             }
             peer("127.0.0.3", 0).send(gateway, "other");
-            await("it is read", () -> gateway.messages(Outcome.RECEIVED) == 5);
+            await("it is read", () -> gateway.messages(Count.RECEIVED) == 5);
 
             gateway.setHealth("a", DirectorHealth.UP);
 
             a.await(2);
             assertThat(a.texts()).contains("other");
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(2);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(2);
         }
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ScaledTicker;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -84,7 +84,7 @@ class UdpMovesIT extends UdpFixture {
             device.send(gateway, "after");
 
             assertThat(b.await(0).text()).isEqualTo("after");
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isBetween(1L, 2L);
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isBetween(1L, 2L);
         }
     }
 
@@ -101,7 +101,7 @@ class UdpMovesIT extends UdpFixture {
 
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
 
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(healthy ? 0 : 1);
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isEqualTo(healthy ? 0 : 1);
         }
     }
 
@@ -110,14 +110,14 @@ class UdpMovesIT extends UdpFixture {
         var time = new ScaledTicker(0);
         try (var gateway = both("session: none").ticker(time).start()) {
             IntStream.range(0, 10).forEach(_ -> device.send(gateway, "unread"));
-            await("all are sent", () -> gateway.messages(Outcome.RELAYED) == 10);
+            await("all are sent", () -> gateway.messages(Count.RELAYED) == 10);
             time.skip(Duration.ofSeconds(2));
 
             gateway.markDown("a", RejectionCause.DIRECTOR_RESET);
             await("the sockets are replaced", () -> gateway.directorState("b").inFlight() == 0);
             gateway.markDown("b", RejectionCause.DIRECTOR_RESET);
 
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(10);
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isEqualTo(10);
         }
     }
 
@@ -126,7 +126,7 @@ class UdpMovesIT extends UdpFixture {
         try (var gateway = one("timeouts: {queue: 1h}").healthUnknown().start()) {
             device.send(gateway, "one");
             device.send(gateway, "two");
-            await("both are read", () -> gateway.messages(Outcome.RECEIVED) == 2);
+            await("both are read", () -> gateway.messages(Count.RECEIVED) == 2);
 
             gateway.setHealth("a", DirectorHealth.UP);
 
@@ -146,7 +146,7 @@ class UdpMovesIT extends UdpFixture {
             device.send(gateway, "two");
 
             awaitRefused(gateway, "no_healthy_director", 2);
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(2);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(2);
         }
     }
 
@@ -201,7 +201,7 @@ class UdpMovesIT extends UdpFixture {
     void theDeadlineOfAShutdownDropsWhatWaitsAndCountsIt() {
         try (var gateway = one("timeouts: {queue: 1h}").healthUnknown().start()) {
             device.send(gateway, "message");
-            await("it is read", () -> gateway.messages(Outcome.RECEIVED) == 1);
+            await("it is read", () -> gateway.messages(Count.RECEIVED) == 1);
             gateway.stopListening();
 
             assertThat(gateway.dataPlane().cutAll().join()).isEqualTo(1);

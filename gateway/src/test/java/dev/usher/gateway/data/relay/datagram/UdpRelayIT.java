@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,8 +28,8 @@ class UdpRelayIT extends UdpFixture {
 
             a.await(4);
             b.await(4);
-            await("all are counted", () -> gateway.messages(Outcome.RELAYED) == 10);
-            assertThat(gateway.messages(Outcome.RECEIVED)).isEqualTo(10);
+            await("all are counted", () -> gateway.messages(Count.RELAYED) == 10);
+            assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(10);
             assertThat(metric(gateway, "usher_bytes_total", "\"in\"")).isEqualTo(20);
         }
     }
@@ -86,7 +86,7 @@ class UdpRelayIT extends UdpFixture {
 
             assertThat(a.await(0).text()).hasSize(65_507).endsWith("y");
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.BODY_TOO_LARGE);
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(1);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(1);
         }
     }
 
@@ -200,7 +200,7 @@ class UdpRelayIT extends UdpFixture {
 
             await(
                     "each datagram is either received or dropped",
-                    () -> gateway.messages(Outcome.RECEIVED) + metric(gateway, "usher_udp_drops_total", "") == 500);
+                    () -> gateway.messages(Count.RECEIVED) + metric(gateway, "usher_udp_drops_total", "") == 500);
             assertThat(metric(gateway, "usher_udp_drops_total", "")).isPositive();
             assertThat(metric(gateway, "usher_udp_receive_buffer_granted_bytes", ""))
                     .isEqualTo(65_536);

@@ -7,8 +7,8 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.LedgerBalance;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.admit.OpenFileBudget;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.FlowDatagrams;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
@@ -43,8 +43,8 @@ class UdpSpoolIT extends UdpFixture {
             awaitConfirmed(gateway, 2);
             b.await(1);
             assertThat(b.texts()).containsExactly("1", "2");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isOne();
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isOne();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
         }
     }
 
@@ -117,7 +117,7 @@ class UdpSpoolIT extends UdpFixture {
             gateway.markDown("a", RejectionCause.DIRECTOR_TIMEOUT);
 
             await("four are spooled", () -> gateway.ledger().equals(new LedgerBalance(6, 0, 0, 4, 2, 0, 2)));
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isEqualTo(2);
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isEqualTo(2);
             gateway.setHealth("a", DirectorHealth.UP);
             awaitConfirmed(gateway, 4);
             a.await(9);
@@ -152,7 +152,7 @@ class UdpSpoolIT extends UdpFixture {
 
             assertThat(a.await(0).text()).endsWith("small");
             assertThat(metric(gateway, "usher_refused_total", "body_too_large")).isOne();
-            assertThat(gateway.messages(Outcome.RELAYED)).isOne();
+            assertThat(gateway.messages(Count.RELAYED)).isOne();
         }
     }
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.Flows;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.DatagramCounters;
+import dev.usher.gateway.data.count.DatagramCounters;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGateway;
 import java.io.IOException;
@@ -134,7 +134,7 @@ class SharedConnectionsIT extends HoldCheckScenario {
     }
 
     private void finish(TestGateway gateway, int messages) throws IOException {
-        await("all are written", () -> gateway.messages(Outcome.RELAYED) == messages);
+        await("all are written", () -> gateway.messages(Count.RELAYED) == messages);
         closeDevices();
         await("all are confirmed", () -> gateway.ledger().confirmed() == messages);
     }

@@ -6,7 +6,7 @@ import static dev.usher.gateway.testkit.Sockets.readToEnd;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
@@ -44,7 +44,7 @@ class SyslogConfirmationIT {
             connection.shutdownOutput();
 
             assertThat(second.readNextConnection()).isEqualTo(message);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isOne();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isOne();
         }
     }
 
@@ -76,7 +76,7 @@ class SyslogConfirmationIT {
             write(device, "b\n");
 
             assertThat(first.readNextConnection()).isEqualTo("half of b\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
             gateway.dataPlane().cutAll().join();
         }
     }

@@ -7,7 +7,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.SyslogDaemon;
@@ -129,7 +129,7 @@ class SyslogDaemonsIT {
                 for (; gateway.logEntries().isEmpty(); sent++) {
                     write(source, "<14>Oct 11 22:14:15 host app: " + sent + "\n");
                     int expected = sent + 1;
-                    await("message " + sent + " is read", () -> gateway.messages(Outcome.RECEIVED) == expected);
+                    await("message " + sent + " is read", () -> gateway.messages(Count.RECEIVED) == expected);
                     if (sent == 10) {
                         gateway.dataPlane().closeIdleDownstream();
                     }

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -54,8 +54,8 @@ class SyslogFailoverIT {
 
             assertThat(second.readNextConnection()).isEqualTo("a\nb\n");
             assertThat(finish(device, "c\n", second)).isEqualTo("half of c\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isEqualTo(2);
-            assertThat(gateway.messages(Outcome.RELAYED)).isEqualTo(3);
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isEqualTo(2);
+            assertThat(gateway.messages(Count.RELAYED)).isEqualTo(3);
             assertThat(gateway.logEntry(0).connection()).isEqualTo(new AccessLogEntry.DeviceConnection(3L, 0, null));
             assertThat(gateway.metrics())
                     .contains(
@@ -99,7 +99,7 @@ class SyslogFailoverIT {
             first.kill();
 
             assertThat(finish(device, "b\n", second)).isEqualTo("b\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -110,10 +110,10 @@ class SyslogFailoverIT {
             unreadAt(first, device, "a\nb\n");
 
             first.kill();
-            await("the loss is counted", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 2);
+            await("the loss is counted", () -> gateway.messages(Count.POSSIBLY_LOST) == 2);
 
             assertThat(finish(device, "c\n", second)).isEqualTo("c\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -134,7 +134,7 @@ class SyslogFailoverIT {
             await(
                     "the drain is complete",
                     () -> gateway.directorState("director-1").inFlight() == 0);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -174,7 +174,7 @@ class SyslogFailoverIT {
             assertThat(readAndClose(slow).join()).isEqualTo("a\n");
 
             assertThat(gateway.logEntry(0).cause()).isNull();
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -221,7 +221,7 @@ class SyslogFailoverIT {
                 var device = connect(gateway.port())) {
             var full = unreadAt(first, device, message);
             write(device, message.repeat(199));
-            await("all are written", () -> gateway.messages(Outcome.RELAYED) == 200);
+            await("all are written", () -> gateway.messages(Count.RELAYED) == 200);
             gateway.drain("director-1", Duration.ofHours(1));
             assertThat(available(full)).isLessThan(200_000);
 
@@ -253,7 +253,7 @@ class SyslogFailoverIT {
             time.skip(Duration.ofSeconds(30));
 
             assertThat(second.readNextConnection()).isEqualTo("a\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
         }
     }
 
@@ -270,7 +270,7 @@ class SyslogFailoverIT {
             breakWith("poison\n");
 
             assertThat(finish(device, "next\n", first)).isEqualTo("next\n");
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isOne();
             assertThat(gateway.ejected()).isEmpty();
         }
     }
@@ -303,7 +303,7 @@ class SyslogFailoverIT {
             assertThat(finish(device, "a\n", second)).isEqualTo("a\n");
 
             assertThat(gateway.logEntry(0).retries()).isPositive();
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 

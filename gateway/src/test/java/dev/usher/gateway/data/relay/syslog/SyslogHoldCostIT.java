@@ -4,8 +4,8 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.CloseJudge;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
             }
 
             assertThat(first.lines).containsOnly("b");
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -72,7 +72,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
             sendOneByOne(gateway, 3);
 
             await("all arrive", () -> first.lines.size() == 3);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 
@@ -164,7 +164,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
             device.shutdownOutput();
 
             await("it is confirmed", () -> gateway.ledger().confirmed() == 2);
-            assertThat(gateway.messages(Outcome.POSSIBLY_DUPLICATED)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
             assertThat(gateway.ejected()).isEmpty();
         }
     }
@@ -182,7 +182,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
 
             write(device, "harmless\n");
 
-            await("it is given up", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 1);
+            await("it is given up", () -> gateway.messages(Count.POSSIBLY_LOST) == 1);
             assertThat(first.lines).containsExactly("harmless");
         }
     }
@@ -208,7 +208,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
 
             send(gateway, "later\n");
 
-            await("it is given up", () -> gateway.messages(Outcome.POSSIBLY_LOST) == 1);
+            await("it is given up", () -> gateway.messages(Count.POSSIBLY_LOST) == 1);
             await("the spool is empty", () -> gateway.ledger().spooled() == 0);
             assertThat(first.lines).containsExactly("later");
             assertThat(crashes).hasValue(4);

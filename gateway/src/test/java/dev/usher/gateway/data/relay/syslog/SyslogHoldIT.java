@@ -4,7 +4,7 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +94,7 @@ class SyslogHoldIT extends HoldCheckScenario {
             first.endOutputs();
 
             await("it is sent again", () -> second.lines.size() == 1);
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isZero();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isZero();
             gateway.dataPlane().cutAll().join();
         }
     }
@@ -117,7 +117,7 @@ class SyslogHoldIT extends HoldCheckScenario {
                 rejected.join();
             });
             send(gateway, "b\n");
-            await("it is written", () -> gateway.messages(Outcome.RELAYED) == 2);
+            await("it is written", () -> gateway.messages(Count.RELAYED) == 2);
             gateway.awaitPeriodicRun();
 
             first.serve(first::collect);
@@ -151,7 +151,7 @@ class SyslogHoldIT extends HoldCheckScenario {
             });
 
             write(device, "a\n");
-            await("it is written", () -> gateway.messages(Outcome.RELAYED) == 2);
+            await("it is written", () -> gateway.messages(Count.RELAYED) == 2);
             send(gateway, "b\n");
 
             await("all are confirmed", () -> gateway.ledger().confirmed() == 3);

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
@@ -52,7 +52,7 @@ class SyslogRelayIT {
                 device.shutdownOutput();
                 assertThat(readToEnd(device)).isEmpty();
             }
-            await("both messages are queued", () -> gateway.messages(Outcome.RECEIVED) == 2);
+            await("both messages are queued", () -> gateway.messages(Count.RECEIVED) == 2);
             try (var _ = connect(gateway.port())) {
                 assertThat(gateway.logEntry(0).cause())
                         .as("the queue still counts as a connection")
@@ -74,9 +74,9 @@ class SyslogRelayIT {
         try (var gateway = withoutDirector(", messages: {queue_size: 1KiB, resend_window: 16KiB}");
                 var device = connect(gateway.port())) {
             write(device, lines);
-            await("the queue is full", () -> gateway.messages(Outcome.RECEIVED) >= 100);
+            await("the queue is full", () -> gateway.messages(Count.RECEIVED) >= 100);
             gateway.awaitReauthorised();
-            assertThat(gateway.messages(Outcome.RECEIVED)).isLessThan(6000);
+            assertThat(gateway.messages(Count.RECEIVED)).isLessThan(6000);
 
             gateway.setHealth("director-1", DirectorHealth.UP);
             device.shutdownOutput();
@@ -101,7 +101,7 @@ class SyslogRelayIT {
             device.shutdownOutput();
 
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.NO_HEALTHY_DIRECTOR);
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(110);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(110);
             assertThat(gateway.logEntry(0).connection())
                     .isEqualTo(new AccessLogEntry.DeviceConnection(110L, 110, null));
         }
@@ -116,7 +116,7 @@ class SyslogRelayIT {
             }
 
             assertThat(gateway.logEntry(0).connection()).isEqualTo(new AccessLogEntry.DeviceConnection(1L, 1, null));
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST)).isOne();
+            assertThat(gateway.messages(Count.POSSIBLY_LOST)).isOne();
         }
     }
 
@@ -142,7 +142,7 @@ class SyslogRelayIT {
 
             assertThat(gateway.usedBufferBytes()).isLessThan(5 << 18);
             assertThat(gateway.dataPlane().cutAll().join()).isEqualTo(4);
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(gateway.messages(Outcome.RECEIVED));
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(gateway.messages(Count.RECEIVED));
         } finally {
             for (var device : devices) {
                 device.close();
@@ -175,7 +175,7 @@ class SyslogRelayIT {
         try (var gateway = withoutDirector("");
                 var device = connect(gateway.port())) {
             write(device, "a\n");
-            await("it is queued", () -> gateway.messages(Outcome.RECEIVED) == 1);
+            await("it is queued", () -> gateway.messages(Count.RECEIVED) == 1);
 
             gateway.changeAccess(SampleExchanges.sources(), TokenDigestIndex.EMPTY);
             expectReset(device);
@@ -211,7 +211,7 @@ class SyslogRelayIT {
             expectReset(device);
             assertThat(director.readNextConnection()).isEqualTo("4 <1>a1 b");
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.BAD_REQUEST);
-            assertThat(gateway.messages(Outcome.DROPPED)).isOne();
+            assertThat(gateway.messages(Count.DROPPED)).isOne();
             assertThat(gateway.metrics()).contains(DISCARDED_BYTES + 3);
         }
     }
@@ -226,7 +226,7 @@ class SyslogRelayIT {
 
             assertThat(director.readNextConnection())
                     .isEqualTo("480 <13>1 - - - - - [origin ip=\"127.0.0.9\"] " + "x".repeat(440));
-            assertThat(gateway.messages(Outcome.TRUNCATED)).isOne();
+            assertThat(gateway.messages(Count.TRUNCATED)).isOne();
             assertThat(gateway.metrics()).contains(DISCARDED_BYTES + 560);
         }
     }
@@ -267,7 +267,7 @@ class SyslogRelayIT {
                 assertThat(readToEnd(connection)).isEmpty();
             }
             assertThat(gateway.logEntry(0).cause()).isNull();
-            assertThat(gateway.messages(Outcome.TRUNCATED)).isZero();
+            assertThat(gateway.messages(Count.TRUNCATED)).isZero();
         }
     }
 
@@ -322,12 +322,12 @@ class SyslogRelayIT {
             try (var device = connect(gateway.port())) {
                 write(device, "a b\n".repeat(20_000));
             }
-            await("all are read or dropped", () -> gateway.messages(Outcome.RECEIVED) == 20_000);
+            await("all are read or dropped", () -> gateway.messages(Count.RECEIVED) == 20_000);
 
             assertThat(gateway.usedBufferBytes()).isLessThan(1 << 19);
-            assertThat(gateway.messages(Outcome.DROPPED)).isPositive();
+            assertThat(gateway.messages(Count.DROPPED)).isPositive();
             gateway.dataPlane().cutAll().join();
-            assertThat(gateway.messages(Outcome.DROPPED)).isEqualTo(20_000);
+            assertThat(gateway.messages(Count.DROPPED)).isEqualTo(20_000);
         }
     }
 
@@ -350,13 +350,13 @@ class SyslogRelayIT {
                 var device = connect(gateway.port())) {
             write(device, lines);
             device.shutdownOutput();
-            await("the first are read", () -> gateway.messages(Outcome.RECEIVED) > 0);
+            await("the first are read", () -> gateway.messages(Count.RECEIVED) > 0);
             gateway.awaitReauthorised();
-            assertThat(gateway.messages(Outcome.RECEIVED)).isLessThan(5000);
+            assertThat(gateway.messages(Count.RECEIVED)).isLessThan(5000);
 
             gateway.updateListener(gateway(""));
 
-            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 5000);
+            await("all are read", () -> gateway.messages(Count.RECEIVED) == 5000);
             gateway.setHealth("director-1", DirectorHealth.UP);
             assertThat(director.readNextConnection()).isEqualTo(lines);
         }
@@ -367,11 +367,11 @@ class SyslogRelayIT {
         try (var gateway = withoutDirector(", limits: {messages_per_second_per_source: 1}")) {
             try (var device = connect(gateway.port())) {
                 write(device, "<1>a\n".repeat(300));
-                await("the first are read", () -> gateway.messages(Outcome.RECEIVED) > 0);
+                await("the first are read", () -> gateway.messages(Count.RECEIVED) > 0);
                 device.setSoLinger(true, 0);
             }
 
-            await("all are read", () -> gateway.messages(Outcome.RECEIVED) == 300);
+            await("all are read", () -> gateway.messages(Count.RECEIVED) == 300);
             gateway.setHealth("director-1", DirectorHealth.UP);
             assertThat(director.readNextConnection()).isEqualTo("<1>a\n".repeat(300));
         }

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.syslog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGateway;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class SyslogStatusIT extends HoldCheckScenario {
         first.serve(resettingAtPoison(new AtomicInteger()));
         try (var gateway = alone("")) {
             send(gateway, "<13>before\npoison\n<13>after\n");
-            await("it is given up", () -> gateway.messages(Outcome.POSSIBLY_LOST) > 0);
+            await("it is given up", () -> gateway.messages(Count.POSSIBLY_LOST) > 0);
 
             var loss = findings(gateway).getFirst();
             assertThat(loss.words().nextStep())

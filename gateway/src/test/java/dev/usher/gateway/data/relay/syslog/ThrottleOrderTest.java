@@ -3,7 +3,6 @@ package dev.usher.gateway.data.relay.syslog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.MessageLedger.Place;
 import dev.usher.gateway.data.state.ThrottleOrder;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.MessageCounters;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.ScaledTicker;
@@ -51,6 +51,6 @@ class ThrottledSourceIT {
 
     private static long received(TestGateway gateway) {
         gateway.awaitReauthorised();
-        return gateway.messages(MessageCounters.Outcome.RECEIVED);
+        return gateway.messages(Count.RECEIVED);
     }
 }

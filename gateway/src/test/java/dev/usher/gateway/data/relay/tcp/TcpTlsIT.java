@@ -14,8 +14,8 @@ import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.DirectorTls;
+import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
-import dev.usher.gateway.data.state.MessageCounters.Outcome;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestCertificates;
@@ -234,7 +234,7 @@ class TcpTlsIT {
                     "the connection has failed",
                     () -> gateway.directorState("director-1").failures() > 0);
             gateway.dataPlane().cutAll().join();
-            assertThat(gateway.messages(Outcome.POSSIBLY_LOST))
+            assertThat(gateway.messages(Count.POSSIBLY_LOST))
                     .as("kept until it was given up")
                     .isOne();
             assertThat(gateway.logEntry(0).retries()).isPositive();

@@ -12,6 +12,9 @@ import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.count.ClusterCounts;
+import dev.usher.gateway.data.count.CountedRequest;
+import dev.usher.gateway.data.count.LatencyHistogram;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
@@ -19,15 +22,12 @@ import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
 import dev.usher.gateway.data.state.DirectorChoice;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.LatencyHistogram;
-import dev.usher.gateway.data.state.TrafficCounters;
-import dev.usher.gateway.data.state.TrafficCounters.Count;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Timings, byte counts and outcome of one exchange, for metrics and the access log. Its exchange fills in
 /// what its fields say. *Confined to one event loop.*
-public final class ExchangeSummary {
+public final class ExchangeSummary implements CountedRequest {
     /// A method may be as long as the whole head, and thousands are kept for `explain` and in spans.
     private static final int METHOD_LENGTH_MAX = 32;
 
@@ -105,7 +105,7 @@ public final class ExchangeSummary {
     private boolean upgrade;
 
     /// Null until the exchange is authorised.
-    private @Nullable TrafficCounters traffic;
+    private @Nullable ClusterCounts traffic;
 
     /// Of the endpoint that was tried last.
     private @Nullable LatencyHistogram latency;
@@ -146,6 +146,7 @@ public final class ExchangeSummary {
     }
 
     /// What is known of its route; null when it ended before its cluster was known.
+    @Override
     public @Nullable RoutedExchange routed() {
         if (authenticated != null) {
             return authenticated.routed();
@@ -154,6 +155,7 @@ public final class ExchangeSummary {
     }
 
     /// The token that it has shown, if the cluster knows that one, valid or not.
+    @Override
     public @Nullable Token token() {
         if (authenticated != null) {
             return authenticated.token();
@@ -162,6 +164,7 @@ public final class ExchangeSummary {
     }
 
     /// Returns the part of `total` that no earlier call has returned.
+    @Override
     public long takeNewBytes(long total) {
         long more = total - takenBytes;
         takenBytes = total;
@@ -169,6 +172,7 @@ public final class ExchangeSummary {
     }
 
     /// Whether its head says that a body or a stream follows.
+    @Override
     public boolean announcesData() {
         return announcesData;
     }
@@ -177,6 +181,7 @@ public final class ExchangeSummary {
         return grpc;
     }
 
+    @Override
     public boolean isCompleted() {
         return completed;
     }
@@ -219,11 +224,13 @@ public final class ExchangeSummary {
     }
 
     /// The words of a Director that did not accept the request, if they were sampled.
+    @Override
     public @Nullable String quote() {
         return quote;
     }
 
     /// By what is known so far.
+    @Override
     public ExchangeOutcome outcome() {
         if (cause != null) {
             return ExchangeOutcome.ofCause(cause, status, completed);
@@ -235,6 +242,7 @@ public final class ExchangeSummary {
     }
 
     /// That of its outcome, but a request without a body, as for a browser's icon, has nothing to lose by an answer.
+    @Override
     public Fate fate() {
         var outcome = outcome();
         if (cause != null || outcome == ExchangeOutcome.ABANDONED || grpc || announcedBody || bytesIn > 0) {
@@ -247,6 +255,7 @@ public final class ExchangeSummary {
     }
 
     /// Whether it is a failure of its cluster. One that its sender has abandoned, or has closed in order, is none.
+    @Override
     public boolean hasFailed() {
         if (cause != null) {
             return !completed;
@@ -283,6 +292,7 @@ public final class ExchangeSummary {
     }
 
     /// Null unless it was a trace export that was split, and has ended.
+    @Override
     public @Nullable SpanCounts spans() {
         return spans;
     }
@@ -311,14 +321,16 @@ public final class ExchangeSummary {
 
     public void countRetry() {
         retries++;
-        count(Count.RETRIED);
+        if (traffic != null) {
+            traffic.onRetried();
+        }
     }
 
     /// Counts the exchange in `counters`, and from now on what happens to it.
-    public void countStart(TrafficCounters counters, HttpHead request) {
+    public void countStart(ClusterCounts counters, HttpHead request) {
         traffic = counters;
         upgrade = request.isWebSocketUpgrade();
-        count(grpc || upgrade ? Count.STREAMS_IN : Count.REQUESTS_IN);
+        counters.onRequestBegun(grpc || upgrade);
     }
 
     public void recordLatencyIn(LatencyHistogram histogram) {
@@ -330,7 +342,7 @@ public final class ExchangeSummary {
         respondedNanos = now;
         if (request.complete()) {
             if (traffic != null) {
-                traffic.recordWait(now - request.completeNanos());
+                traffic.onWaited(now - request.completeNanos());
             }
             if (latency != null && cause == null) {
                 // Time spent on earlier attempts is not this Director's.
@@ -341,29 +353,19 @@ public final class ExchangeSummary {
 
     /// Called when a Director that got the request no longer serves it.
     void onAttemptEnd() {
-        if (spans == null ? !completed && !unprocessed : spans.possiblyDuplicated() > 0) {
-            count(Count.POSSIBLY_DUPLICATED);
+        if (traffic != null && (spans == null ? !completed && !unprocessed : spans.possiblyDuplicated() > 0)) {
+            traffic.onAttemptBroken();
         }
         unprocessed = false;
     }
 
-    /// An exchange that its client abandoned is neither handed over nor failed.
-    void onEnd(long now) {
-        endedNanos = now;
-        if (hasFailed()) {
-            count(Count.FAILED);
-        } else if (completed) {
-            count(Count.HANDED_OVER);
-        }
-    }
-
-    private void count(Count count) {
-        if (traffic != null) {
-            traffic.increment(count);
-        }
+    @Override
+    public @Nullable ClusterCounts clusterCounts() {
+        return traffic;
     }
 
     /// The client's address, as reported by trusted proxies.
+    @Override
     public IpAddress source() {
         return source;
     }
@@ -392,6 +394,7 @@ public final class ExchangeSummary {
     }
 
     /// Why it was rejected or ended early; null for a regular end.
+    @Override
     public @Nullable RejectionCause cause() {
         return cause;
     }
@@ -402,32 +405,39 @@ public final class ExchangeSummary {
     }
 
     /// The Director that was tried last; null when none was.
+    @Override
     public @Nullable DirectorRuntimeState director() {
         return director;
     }
 
     /// The response's status; 0 when none was sent.
+    @Override
     public int status() {
         return status;
     }
 
     /// The status of a gRPC call; null when none was sent.
+    @Override
     public @Nullable Integer grpcStatus() {
         return grpc && cause != null ? Integer.valueOf(RpcStatus.code(cause)) : grpcStatus;
     }
 
+    @Override
     public long bytesIn() {
         return bytesIn;
     }
 
+    @Override
     public long bytesOut() {
         return bytesOut;
     }
 
+    @Override
     public int retries() {
         return retries;
     }
 
+    @Override
     public long totalNanos() {
         return endedNanos - startedNanos;
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
@@ -173,6 +174,7 @@ public abstract class OwnRequest implements ClientStream {
 
         @Override
         public void onEnded(ExchangeSummary summary) {
+            RequestCounter.onOwnRequestEnded(summary);
             done.accept(summary);
         }
 

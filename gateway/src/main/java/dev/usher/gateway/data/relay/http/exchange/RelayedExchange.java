@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.EchoMethods;
 import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
@@ -10,7 +11,6 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
 import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.InFlightSlot;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -419,7 +419,7 @@ public abstract class RelayedExchange {
         detach(reusable);
         summary.bytesIn = bytesFromClient();
         countForToken();
-        summary.onEnd(now());
+        summary.endedNanos = now();
         stages().recorder().onEnded(summary);
         request.release();
         if (slot != null) {

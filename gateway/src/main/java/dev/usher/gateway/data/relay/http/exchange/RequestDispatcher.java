@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
-import dev.usher.gateway.data.state.InFlightSlot;
+import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.state.RequestOutcome;
 
 /// Finds a Director for an authorised request, and another one when that fails.

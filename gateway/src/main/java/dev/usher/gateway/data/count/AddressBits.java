@@ -1,0 +1,36 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.net.IpAddress;
+
+/// A set of addresses with one bit for each hash value, which is small enough to stay in the processor's cache. It can
+/// take an address for a member that is none, but never the reverse. *Not thread-safe.*
+final class AddressBits {
+    /// 2^64 divided by the golden ratio, which spreads neighbouring addresses evenly.
+    private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
+
+    private final long[] words;
+    private final int shift;
+
+    /// @param bits a power of two, at least 64
+    AddressBits(int bits) {
+        words = new long[bits / Long.SIZE];
+        shift = Long.SIZE - Integer.numberOfTrailingZeros(bits);
+    }
+
+    /// Returns false if `address` seemed to be a member already.
+    boolean add(IpAddress address) {
+        int bit = bitOf(address);
+        long before = words[bit >>> 6];
+        words[bit >>> 6] = before | 1L << bit;
+        return (before & 1L << bit) == 0;
+    }
+
+    boolean mayContain(IpAddress address) {
+        int bit = bitOf(address);
+        return (words[bit >>> 6] & 1L << bit) != 0;
+    }
+
+    private int bitOf(IpAddress address) {
+        return (int) ((address.high() * MULTIPLIER + address.low()) * MULTIPLIER >>> shift);
+    }
+}

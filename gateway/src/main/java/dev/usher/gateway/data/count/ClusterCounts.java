@@ -1,0 +1,52 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.status.TrafficLedger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The totals of one cluster on one event loop, with their two views: the ledger of rollouts, and the charts.
+/// *Thread-safe.*
+public final class ClusterCounts {
+    final Totals totals = new Totals();
+
+    private final AtomicLong longestWaitNanos = new AtomicLong();
+    private Totals.Reading inLedger = Totals.Reading.ZERO;
+    private Totals.Reading inCharts = Totals.Reading.ZERO;
+
+    public void onRequestBegun(boolean stream) {
+        totals.add(stream ? Count.STREAMS_IN : Count.REQUESTS_IN, 1);
+    }
+
+    public void onRetried() {
+        totals.add(Count.RETRIED, 1);
+    }
+
+    /// An attempt has ended after which a Director may have what is sent again.
+    public void onAttemptBroken() {
+        totals.add(Count.BROKEN_ATTEMPTS, 1);
+    }
+
+    /// @param nanos from a complete request to the start of its response
+    public void onWaited(long nanos) {
+        if (nanos > longestWaitNanos.get()) {
+            longestWaitNanos.set(nanos);
+        }
+    }
+
+    /// What was counted since the previous call.
+    public synchronized TrafficLedger takeLedger() {
+        var before = inLedger;
+        inLedger = totals.read();
+        return inLedger.since(before).ledger(TimeUnit.NANOSECONDS.toMillis(longestWaitNanos.getAndSet(0)));
+    }
+
+    /// Gives `measured` what was counted since the previous call.
+    public synchronized void sample(TrafficSample.Measurements measured) {
+        var before = inCharts;
+        inCharts = totals.read();
+        var growth = inCharts.since(before);
+        measured.requests = growth.of(Count.REQUESTS_IN) + growth.of(Count.STREAMS_IN);
+        measured.failures = growth.of(Count.FAILED);
+        measured.messages = growth.of(Count.RELAYED);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import org.jspecify.annotations.Nullable;
+
+/// What a [RequestCounter] reads of an HTTP exchange. *Confined to one event loop.*
+public interface CountedRequest {
+    IpAddress source();
+
+    @Nullable
+    Token token();
+
+    @Nullable
+    RoutedExchange routed();
+
+    /// Null until it is authorised, and for a part of a trace export.
+    @Nullable
+    ClusterCounts clusterCounts();
+
+    @Nullable
+    DirectorRuntimeState director();
+
+    ExchangeOutcome outcome();
+
+    ExchangeOutcome.Fate fate();
+
+    boolean hasFailed();
+
+    boolean isCompleted();
+
+    boolean announcesData();
+
+    @Nullable
+    RejectionCause cause();
+
+    int status();
+
+    @Nullable
+    Integer grpcStatus();
+
+    @Nullable
+    String quote();
+
+    @Nullable
+    SpanCounts spans();
+
+    long bytesIn();
+
+    long bytesOut();
+
+    long takeNewBytes(long total);
+
+    int retries();
+
+    long totalNanos();
+}

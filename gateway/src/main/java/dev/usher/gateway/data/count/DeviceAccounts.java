@@ -1,0 +1,48 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.ListenerDevices;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// What each Device has sent to this gateway, by listener and source address. Each listener has a limit of its own, so
+/// that forged UDP sources take no room from another listener. *Thread-safe.*
+public final class DeviceAccounts {
+
+    private final int accountsPerListenerMax;
+    private final Ticker ticker;
+    private final ConcurrentHashMap<ListenerName, SenderTable> tables = new ConcurrentHashMap<>();
+
+    public DeviceAccounts(int accountsPerListenerMax, Ticker ticker) {
+        this.accountsPerListenerMax = accountsPerListenerMax;
+        this.ticker = ticker;
+    }
+
+    /// The account of a Device, which is kept at least until [DeviceAccount#release]. Without room for it, one that
+    /// records nothing.
+    public DeviceAccount acquire(ListenerName listener, IpAddress source) {
+        return table(listener).acquire(source);
+    }
+
+    /// The Devices of each listener that has had any. Visits every account, so it is not for an event loop.
+    public List<ListenerDevices> read() {
+        return tables.values().stream()
+                .filter(SenderTable::servesDevices)
+                .map(SenderTable::read)
+                .toList();
+    }
+
+    /// The same for one listener.
+    public ListenerDevices read(ListenerName listener) {
+        return table(listener).read();
+    }
+
+    public SenderTable table(ListenerName listener) {
+        var table = tables.get(listener);
+        return table != null
+                ? table
+                : tables.computeIfAbsent(listener, _ -> new SenderTable(listener, accountsPerListenerMax, ticker));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.model.TokenTraffic;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.status.TokenUsageProvider;
+import dev.usher.gateway.data.limit.TokenByteLimiter;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Counts the requests, bytes and senders of each token until [TokenUsageCollector] takes them, and charges the bytes
+/// to the token's limit. Only the first use of a token allocates. *Confined to one event loop.*
+public final class EventLoopTokenTraffic {
+
+    private final TokenByteLimiter limiter;
+    private IdentityHashMap<Token, Counts> counts = new IdentityHashMap<>();
+
+    public static final class Counts {
+        private final List<IpAddress> senders = new ArrayList<>(1);
+        private long requests;
+        private long bytes;
+
+        public TokenTraffic toTraffic(long nowMillis) {
+            return new TokenTraffic(
+                    requests, bytes, senders.stream().collect(Collectors.toMap(IpAddress::toString, _ -> nowMillis)));
+        }
+    }
+
+    public EventLoopTokenTraffic(TokenByteLimiter limiter) {
+        this.limiter = limiter;
+    }
+
+    /// @return whether the exchange's token is above its limit now
+    public boolean count(AuthenticatedExchange exchange, int requests, long bytes, long nowNanos) {
+        var token = exchange.token();
+        if (token == null) {
+            return false;
+        }
+        var counted = counts.get(token);
+        if (counted == null) {
+            counted = new Counts();
+            if (counts.size() < TokenUsageProvider.COUNTED_TOKENS_MAX) {
+                counts.put(token, counted);
+            }
+        }
+        counted.requests += requests;
+        counted.bytes += bytes;
+        var source = exchange.routed().source();
+        if (counted.senders.size() < TokenTraffic.SENDERS_MAX && !counted.senders.contains(source)) {
+            counted.senders.add(source);
+        }
+        return limiter.charge(token, bytes, nowNanos);
+    }
+
+    /// Hands the counts over, so that another thread can do the work of reading them.
+    public IdentityHashMap<Token, Counts> take() {
+        var taken = counts;
+        counts = new IdentityHashMap<>();
+        return taken;
+    }
+}

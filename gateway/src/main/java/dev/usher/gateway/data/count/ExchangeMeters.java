@@ -1,0 +1,129 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.exchange.SpanCounts;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Counts the exchanges of one listener with one cluster, and their durations in a histogram.
+///
+/// Micrometer's timers also keep a decaying window, which costs many times what counting does; Prometheus
+/// computes quantiles from the buckets and needs no window. *Thread-safe:* adders, read one after the
+/// other, so that a count may be ahead of the sum by what is being recorded. Counting allocates nothing.
+public final class ExchangeMeters {
+
+    /// Label of each class of status, by its first digit; `none` where no status was sent.
+    public static final List<String> STATUS_CLASSES = List.of("none", "1xx", "2xx", "3xx", "4xx", "5xx");
+
+    /// Upper bounds of the histogram's buckets; a last bucket without a bound counts all slower exchanges.
+    private static final long[] BOUNDS_NANOS = LongStream.of(
+                    1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000)
+            .map(TimeUnit.MILLISECONDS::toNanos)
+            .toArray();
+
+    public final LongAdder[] requests = adders(STATUS_CLASSES.size());
+
+    public final Map<GrpcStatus, LongAdder> grpcCalls = adders(GrpcStatus.class);
+    public final Map<ExchangeOutcome.Fate, LongAdder> fates = adders(ExchangeOutcome.Fate.class);
+
+    /// The count of each bucket alone, not cumulative.
+    public final LongAdder[] durations = adders(BOUNDS_NANOS.length + 1);
+
+    public final LongAdder totalNanos = new LongAdder();
+    public final LongAdder bytesIn = new LongAdder();
+    public final LongAdder bytesOut = new LongAdder();
+    public final LongAdder retries = new LongAdder();
+
+    public final LongAdder splitExports = new LongAdder();
+    public final LongAdder deliveredSpans = new LongAdder();
+    public final LongAdder rejectedSpans = new LongAdder();
+    public final LongAdder undeliveredSpans = new LongAdder();
+    public final LongAdder possiblyDuplicatedSpans = new LongAdder();
+    public final LongAdder unsplitExports = new LongAdder();
+
+    ExchangeMeters() {}
+
+    public static LongStream boundsNanos() {
+        return LongStream.of(BOUNDS_NANOS);
+    }
+
+    private static LongAdder[] adders(int count) {
+        return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
+    }
+
+    private static <K extends Enum<K>> Map<K, LongAdder> adders(Class<K> type) {
+        var adders = new EnumMap<K, LongAdder>(type);
+        Stream.of(type.getEnumConstants()).forEach(key -> adders.put(key, new LongAdder()));
+        return adders;
+    }
+
+    void add(CountedRequest request, ExchangeOutcome.Fate fate) {
+        finished(request.status(), request.totalNanos(), request.bytesIn(), request.bytesOut());
+        Objects.requireNonNull(fates.get(fate)).increment();
+        var grpcStatus = request.grpcStatus();
+        if (grpcStatus != null) {
+            grpcFinished(grpcStatus);
+        }
+        var spans = request.spans();
+        if (spans != null) {
+            exportFinished(spans);
+        }
+        for (int i = 0; i < request.retries(); i++) {
+            retried();
+        }
+    }
+
+    /// Counts a finished exchange.
+    ///
+    /// @param status the HTTP status that was sent; 0 when none was
+    /// @param nanos from the first byte of the request to the last of the response
+    /// @param requestBytes bytes of request body relayed
+    /// @param responseBytes bytes of response body relayed
+    public void finished(int status, long nanos, long requestBytes, long responseBytes) {
+        int hundreds = status / 100;
+        requests[hundreds < 0 || hundreds >= STATUS_CLASSES.size() ? 0 : hundreds].increment();
+        int bucket = 0;
+        while (bucket < BOUNDS_NANOS.length && nanos > BOUNDS_NANOS[bucket]) {
+            bucket++;
+        }
+        durations[bucket].increment();
+        totalNanos.add(nanos);
+        if (requestBytes > 0) {
+            bytesIn.add(requestBytes);
+        }
+        if (responseBytes > 0) {
+            bytesOut.add(responseBytes);
+        }
+    }
+
+    /// Counts a gRPC call besides its exchange: most that fail have the HTTP status 200.
+    ///
+    /// @param status any other than those of gRPC means UNKNOWN
+    public void grpcFinished(int status) {
+        Objects.requireNonNull(grpcCalls.get(GrpcStatus.of(status))).increment();
+    }
+
+    /// Counts the spans of a trace export besides its exchange.
+    private void exportFinished(SpanCounts spans) {
+        splitExports.increment();
+        deliveredSpans.add(spans.delivered());
+        rejectedSpans.add(spans.rejected());
+        undeliveredSpans.add(spans.undelivered());
+        possiblyDuplicatedSpans.add(spans.possiblyDuplicated());
+        if (spans.takenUnsplit()) {
+            unsplitExports.increment();
+        }
+    }
+
+    /// Counts a retry on another Director.
+    public void retried() {
+        retries.increment();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.state.EndpointHealth;
+
+/// The place that an exchange takes in a Director's in-flight count, from [#acquire] until its release.
+/// *Confined to one event loop.*
+public final class InFlightSlot {
+
+    private final EndpointHealth endpoint;
+    private boolean held = true;
+    private boolean atEndpoint = true;
+    private boolean idle;
+    private long sentBytes;
+    private long receivedBytes;
+
+    private InFlightSlot(EndpointHealth endpoint) {
+        this.endpoint = endpoint;
+    }
+
+    /// Adds one to the in-flight counts of the endpoint and its Director.
+    public static InFlightSlot acquire(EndpointHealth endpoint) {
+        endpoint.director().countBegun();
+        endpoint.countInFlight(1);
+        return new InFlightSlot(endpoint);
+    }
+
+    /// The same for a syslog connection or a UDP session. These are balanced by their number, and are no load.
+    public static InFlightSlot acquireIdle(EndpointHealth endpoint) {
+        var slot = acquire(endpoint);
+        slot.setIdle(true);
+        return slot;
+    }
+
+    /// An idle exchange is no load for the balancer, but drains wait for it.
+    public void setIdle(boolean nowIdle) {
+        if (atEndpoint && idle != nowIdle) {
+            idle = nowIdle;
+            endpoint.countIdle(nowIdle ? 1 : -1);
+        }
+    }
+
+    /// To be called periodically with the bytes so far. The exchange is idle while none pass and it does not wait for
+    /// the Director.
+    public void recordProgress(long sent, long received, boolean waitsForDirector) {
+        if (received > receivedBytes) {
+            director().recordTrafficAnswered();
+        }
+        setIdle(!waitsForDirector && sent == sentBytes && received == receivedBytes);
+        sentBytes = sent;
+        receivedBytes = received;
+    }
+
+    public DirectorRuntimeState director() {
+        return endpoint.director();
+    }
+
+    public EndpointHealth endpoint() {
+        return endpoint;
+    }
+
+    /// From now on only drains wait for it: its connection has ended, so the balancer no longer counts it.
+    public void leaveEndpoint() {
+        if (atEndpoint) {
+            setIdle(false);
+            atEndpoint = false;
+            endpoint.countInFlight(-1);
+        }
+    }
+
+    /// Subtracts one from the count; only the first call has an effect.
+    ///
+    /// @param failed whether the Director failed the exchange
+    public void release(boolean failed) {
+        release(failed, failed);
+    }
+
+    /// The same for an answer, which can fail a request although the Director is not `atFault`, and the reverse.
+    public void release(boolean failed, boolean atFault) {
+        if (held) {
+            leaveEndpoint();
+            held = false;
+            director().countEnded(failed, atFault);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.LedgerBalance;
+import dev.usher.gateway.core.status.ListenerStatus;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/// What is counted of one listener, or of its copies to one service: the totals since the start, and the causes and
+/// senders of the current step.
+///
+/// A loss enters both at once, so no view can have an amount without its cause. *Thread-safe:* one monitor, which is
+/// taken once for a batch of messages, and under which the ledger always balances.
+public final class ListenerCounts {
+    public final SenderTable senders;
+
+    /// Counts of messages change only under the monitor.
+    final Totals totals = new Totals();
+
+    /// What the process that this one has replaced had counted since its last scrape.
+    private final Totals inherited = new Totals();
+
+    private final ConcurrentHashMap<RejectionCause, LongAdder> rejections = new ConcurrentHashMap<>();
+    private final @Nullable Original original;
+    private ListenerTally tally = new ListenerTally();
+    private Totals.Reading atLastStep = Totals.Reading.ZERO;
+    private long kernelDropsAtLastStep;
+
+    /// The listener that is copied, and what it shows for a copy that is lost.
+    record Original(ListenerCounts counts, Trouble trouble) {}
+
+    /// What was counted between two calls of [#endStep].
+    ///
+    /// @param kernelDrops datagrams that were lost before they could be received
+    public record Step(ListenerTally tally, Totals.Reading growth, long kernelDrops, LedgerBalance balance) {}
+
+    public ListenerCounts(SenderTable senders) {
+        this.senders = senders;
+        this.original = null;
+    }
+
+    ListenerCounts(Original original) {
+        this.senders = original.counts.senders;
+        this.original = original;
+    }
+
+    boolean isOfCopy() {
+        return original != null;
+    }
+
+    synchronized void add(Count count, long amount) {
+        totals.add(count, amount);
+    }
+
+    /// Counts messages that are lost in whole or in part, with their cause.
+    synchronized void lose(Count count, long messages, Trouble trouble, @Nullable IpAddress sender) {
+        totals.add(count, messages);
+        if (original != null) {
+            original.counts.impair(original.trouble, messages, null);
+        } else if (count == Count.TRUNCATED) {
+            impair(trouble, messages, sender);
+        } else {
+            tally.onDropped(trouble, sender, messages);
+        }
+    }
+
+    synchronized void dropFromMemory(long messages, Trouble trouble, @Nullable IpAddress sender) {
+        totals.add(Count.DROPPED_FROM_MEMORY, messages);
+        lose(Count.DROPPED, messages, trouble, sender);
+    }
+
+    private synchronized void impair(Trouble trouble, long count, @Nullable IpAddress sender) {
+        tally.onImpaired(trouble, sender, count);
+    }
+
+    void addRejections(RejectionCause cause, long number) {
+        var count = rejections.get(cause);
+        (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);
+    }
+
+    synchronized void addAll(ListenerTally part) {
+        tally.addAll(part);
+    }
+
+    public synchronized void onConnectionRefused(IpAddress source, StageResult.Rejected<?> rejected) {
+        addRejections(rejected.cause(), 1);
+        if (!rejected.cause().isPlanned()) {
+            tally.onFailed(
+                    Trouble.of(false, rejected.cause().code(), TrafficUnit.CONNECTIONS, rejected.routed()),
+                    source,
+                    rejected.token(),
+                    0,
+                    senders.onSeen(source));
+        }
+    }
+
+    /// Counts what the spool has done since its last call.
+    ///
+    /// @param abandoned messages that it took, and could not write before the stop
+    public synchronized void onSpoolChanged(long adopted, long written, long replayed, long damaged, long abandoned) {
+        var trouble = new Trouble(true, Trouble.GIVEN_UP, TrafficUnit.MESSAGES, null);
+        totals.add(Count.ADOPTED, adopted);
+        totals.add(Count.SPOOLED, written);
+        totals.add(Count.REPLAYED, replayed);
+        totals.add(Count.DAMAGED, damaged);
+        totals.add(Count.DROPPED_FROM_MEMORY, abandoned);
+        lose(Count.DROPPED, damaged + abandoned, trouble, null);
+    }
+
+    /// Counts copies that are dropped as they are offered.
+    public synchronized void onCopiesDropped(long copies) {
+        totals.add(Count.RECEIVED, copies);
+        dropFromMemory(copies, Objects.requireNonNull(original).trouble, null);
+    }
+
+    /// Counts messages, or copies of requests, that have no route yet.
+    public void onOffered(long messages) {
+        add(Count.RECEIVED, messages);
+    }
+
+    /// @param answer null if the copied request got none
+    public synchronized void onCopyEnded(@Nullable ExchangeOutcome answer) {
+        var trouble = Objects.requireNonNull(original).trouble;
+        if (answer == null) {
+            dropFromMemory(1, trouble, null);
+        } else {
+            totals.add(Count.RELAYED, 1);
+            lose(Count.FAILED, answer == ExchangeOutcome.ACCEPTED ? 0 : 1, trouble, null);
+        }
+    }
+
+    /// Adds what a replaced process has counted to the metrics. Its ledger and its incidents were its own.
+    public void inherit(Count count, long messages) {
+        inherited.add(count, messages);
+    }
+
+    /// As the metrics have it.
+    public long total(Count count) {
+        return totals.of(count) + inherited.of(count);
+    }
+
+    public long rejections(RejectionCause cause) {
+        var count = rejections.get(cause);
+        return count == null ? 0 : count.sum();
+    }
+
+    public synchronized LedgerBalance balance() {
+        return totals.read().balance();
+    }
+
+    synchronized ListenerStatus.Copies asCopiesTo(ServiceTarget target) {
+        long offered = totals.of(Count.RECEIVED);
+        long copied = totals.of(Count.RELAYED);
+        long dropped = totals.of(Count.DROPPED);
+        long waiting = Math.max(0, offered - copied - dropped);
+        return new ListenerStatus.Copies(
+                target.cluster(),
+                target.service(),
+                copied + waiting + dropped,
+                copied,
+                waiting,
+                dropped,
+                totals.of(Count.FAILED),
+                totals.of(Count.POSSIBLY_LOST));
+    }
+
+    /// @param kernelDrops how many datagrams the kernel has dropped so far
+    public synchronized Step endStep(long kernelDrops) {
+        var now = totals.read();
+        var step =
+                new Step(tally, now.since(atLastStep), Math.max(0, kernelDrops - kernelDropsAtLastStep), now.balance());
+        tally.onDropped(new Trouble(true, Trouble.RECEIVE_BUFFER, TrafficUnit.MESSAGES, null), null, step.kernelDrops);
+        tally = new ListenerTally();
+        atLastStep = now;
+        kernelDropsAtLastStep = kernelDrops;
+        return step;
+    }
+}

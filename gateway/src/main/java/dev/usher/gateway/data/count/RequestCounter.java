@@ -1,0 +1,107 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
+import java.time.Duration;
+import java.util.Objects;
+
+/// Counts the HTTP exchanges of one listener. The end of an exchange is one call, which reaches the metrics, the totals
+/// of its cluster, the causes of the step, and the sender. *Confined to one event loop.*
+public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
+    /// A request that has no answer after this time, and one step later, is held up.
+    private static final long LATE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /// Counts what an open exchange has brought by the end of a step.
+    ///
+    /// @param completeNanos for how long its request has been complete
+    public void onOpen(CountedRequest request, long bytesIn, long completeNanos) {
+        var director = request.director();
+        var routed = request.routed();
+        if (director == null || routed == null) {
+            return;
+        }
+        var tally = tallies.of(meters.counts);
+        onServed(request, 0, request.takeNewBytes(bytesIn));
+        if (request.outcome() == ExchangeOutcome.ABANDONED) {
+            tally.onRequestWaiting();
+            if (bytesIn > 0 && completeNanos >= LATE_NANOS) {
+                tally.onQueued(routed.cluster().name(), completeNanos, 0);
+                tally.obstacle = new ListenerFigures.Obstacle(director.name(), false);
+            }
+        }
+    }
+
+    public void onEnded(CountedRequest request) {
+        var routed = request.routed();
+        var fate = request.fate();
+        (routed == null ? meters.unrouted() : meters.forCluster(routed.cluster().name())).add(request, fate);
+        onOwnRequestEnded(request);
+        var cause = request.cause();
+        if (cause != null) {
+            meters.counts.addRejections(cause, 1);
+        }
+        long bytes = request.takeNewBytes(request.bytesIn());
+        if (fate != ExchangeOutcome.Fate.DELIVERED) {
+            onFailed(request, trouble(fate == ExchangeOutcome.Fate.LOST, codeOf(request), request), bytes);
+            return;
+        }
+        onServed(request, 1, bytes);
+        var spans = request.spans();
+        if (spans != null && spans.takenUnsplit()) {
+            tallies.of(meters.counts).onImpaired(trouble(true, Trouble.NOT_SPLIT, request), request.source(), 1);
+        }
+    }
+
+    /// For a copy, which only its cluster counts. An abandoned exchange is neither handed over nor failed.
+    public static void onOwnRequestEnded(CountedRequest request) {
+        var cluster = request.clusterCounts();
+        boolean failed = request.hasFailed();
+        if (cluster != null && (failed || request.isCompleted())) {
+            cluster.totals.add(failed ? Count.FAILED : Count.HANDED_OVER, 1);
+        }
+    }
+
+    private void onServed(CountedRequest request, int count, long bytes) {
+        tallies.of(meters.counts).onServed(request.source(), request.token(), count, bytes);
+        if (bytes > 0) {
+            meters.counts.senders.onAgentServed(request.source());
+        }
+    }
+
+    private void onFailed(CountedRequest request, Trouble trouble, long bytes) {
+        // A request that has neither data nor a route, as for a browser's icon, is a stranger's, whoever sent it.
+        boolean stray = request.cause() == RejectionCause.NO_ROUTE && !request.announcesData();
+        var tally = tallies.of(meters.counts);
+        tally.onFailed(
+                trouble,
+                request.source(),
+                request.token(),
+                bytes,
+                !stray && meters.counts.senders.onSeen(request.source()));
+        var director = request.director();
+        if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY) {
+            tally.blame(trouble, director.name(), request.quote());
+        }
+    }
+
+    private static String codeOf(CountedRequest request) {
+        var cause = request.cause();
+        if (cause != null) {
+            return cause.code();
+        }
+        var grpc = GrpcStatus.of(Objects.requireNonNullElse(request.grpcStatus(), 0));
+        return switch (request.outcome()) {
+            case ABANDONED -> Trouble.ABANDONED;
+            case PARTLY_REJECTED -> Trouble.SPANS_REJECTED;
+            default -> Trouble.STATUS + (grpc == GrpcStatus.OK ? request.status() : grpc);
+        };
+    }
+
+    private static Trouble trouble(boolean lost, String code, CountedRequest request) {
+        return Trouble.of(lost, code, TrafficUnit.REQUESTS, request.routed());
+    }
+}

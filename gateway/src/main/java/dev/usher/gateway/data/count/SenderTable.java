@@ -1,0 +1,173 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DeviceStatus;
+import dev.usher.gateway.core.status.ListenerDevices;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SilentSender;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The addresses from which one listener has taken data, with an account for each that is a Device. A refusal of one
+/// that was seen in the last day is no port scan, and one that has sent steadily is missed when it stops.
+///
+/// When there are too many Devices, a new one replaces an unused account: one that has been gone for a week, or else
+/// the oldest that is not established, and a steady one last. So forged addresses replace each other. An Agent's
+/// address cannot be forged, and waits for room.
+///
+/// *Thread-safe:* one lock, taken for a constant time when a connection or session of a Device starts and ends.
+public final class SenderTable {
+    static final int AGENTS_MAX = 16_384;
+
+    private static final long GONE_NANOS = TimeUnit.DAYS.toNanos(7);
+    private static final long KNOWN_NANOS = TimeUnit.DAYS.toNanos(1);
+    private static final long KNOWN_NANOS_IF_FULL = TimeUnit.MINUTES.toNanos(1);
+
+    private final ListenerName listener;
+    private final int accountsMax;
+    private final Ticker ticker;
+
+    /// Concurrent, so that readers need no lock.
+    private final ConcurrentHashMap<IpAddress, Entry> entries = new ConcurrentHashMap<>();
+
+    // Accounts without a connection or session, in the order of their release.
+    private final LinkedHashSet<DeviceAccount> unusedNew = new LinkedHashSet<>();
+    private final LinkedHashSet<DeviceAccount> unusedSteady = new LinkedHashSet<>();
+    private final LinkedHashSet<DeviceAccount> unusedEstablished = new LinkedHashSet<>();
+
+    private final LongAdder notTracked = new LongAdder();
+    private final LongAdder replaced = new LongAdder();
+    private int accounts;
+    private volatile boolean servesDevices;
+
+    /// Only the sampler uses it.
+    private long clockNanos;
+
+    /// @param account null for an Agent
+    private record Entry(Sightings sightings, @Nullable DeviceAccount account) {}
+
+    public SenderTable(ListenerName listener, int accountsMax, Ticker ticker) {
+        this.listener = listener;
+        this.accountsMax = accountsMax;
+        this.ticker = ticker;
+    }
+
+    synchronized DeviceAccount acquire(IpAddress source) {
+        servesDevices = true;
+        var entry = entries.get(source);
+        var account = entry == null ? null : entry.account;
+        if (account == null) {
+            if (accounts >= accountsMax && !makeRoom()) {
+                notTracked.increment();
+                return DeviceAccount.NOT_TRACKED;
+            }
+            account = new DeviceAccount(this, source);
+            entries.put(source, new Entry(account.sightings, account));
+            accounts++;
+        }
+        unusedNew.remove(account);
+        unusedSteady.remove(account);
+        unusedEstablished.remove(account);
+        account.users = account.users + 1;
+        return account;
+    }
+
+    private boolean makeRoom() {
+        while (!unusedNew.isEmpty() && unusedNew.getFirst().sightings.isSteady()) {
+            unusedSteady.add(unusedNew.removeFirst());
+        }
+        boolean oldestIsGone = !unusedEstablished.isEmpty()
+                && ticker.nanos() - unusedEstablished.getFirst().lastSeenNanos() >= GONE_NANOS;
+        var candidates = oldestIsGone ? unusedEstablished : unusedNew.isEmpty() ? unusedSteady : unusedNew;
+        if (candidates.isEmpty()) {
+            return false;
+        }
+        remove(candidates.removeFirst());
+        replaced.increment();
+        return true;
+    }
+
+    synchronized void release(DeviceAccount account) {
+        account.users = account.users - 1;
+        if (account.users > 0) {
+            return;
+        }
+        if (account.hasData()) {
+            (account.isEstablished() ? unusedEstablished : unusedNew).add(account);
+        } else {
+            remove(account);
+        }
+    }
+
+    private void remove(DeviceAccount account) {
+        entries.remove(account.source);
+        accounts--;
+    }
+
+    void onAgentServed(IpAddress source) {
+        var entry = entries.get(source);
+        if (entry != null) {
+            entry.sightings.note();
+        } else if (entries.size() < AGENTS_MAX) {
+            var sightings = new Sightings();
+            sightings.note();
+            entries.putIfAbsent(source, new Entry(sightings, null));
+        }
+    }
+
+    /// Notes that `source` is not silent although no data was taken from it, and returns whether it is known.
+    public boolean onSeen(IpAddress source) {
+        var entry = entries.get(source);
+        if (entry == null || !entry.sightings.isKnown()) {
+            return false;
+        }
+        entry.sightings.note();
+        return true;
+    }
+
+    /// Only for the sampler.
+    public void endStep(long epochMillis) {
+        clockNanos += ListenerFigures.STEP.toNanos();
+        boolean full = entries.size() >= AGENTS_MAX;
+        entries.values().removeIf(each -> {
+            boolean makesRoom = full && each.account == null && !each.sightings.isSteady();
+            each.sightings.endStep(clockNanos, epochMillis, makesRoom ? KNOWN_NANOS_IF_FULL : KNOWN_NANOS);
+            return each.account == null && !each.sightings.isKnown();
+        });
+    }
+
+    /// Only for the sampler.
+    public List<SilentSender> silent() {
+        return entries.entrySet().stream()
+                .flatMap(each ->
+                        Stream.ofNullable(each.getValue().sightings.ifSilent(each.getKey(), listener, clockNanos)))
+                .toList();
+    }
+
+    boolean servesDevices() {
+        return servesDevices;
+    }
+
+    /// Leaves out sources that have connected and sent nothing, such as health checks.
+    ListenerDevices read() {
+        long nowNanos = ticker.nanos();
+        long nowEpochMillis = ticker.epochMillis();
+        // A source that is replaced and added again during the iteration may come twice.
+        var devices = new HashMap<IpAddress, DeviceStatus>();
+        entries.forEach((source, entry) -> {
+            var status = entry.account == null ? null : entry.account.status(listener, nowNanos, nowEpochMillis);
+            if (status != null) {
+                devices.put(source, status);
+            }
+        });
+        return new ListenerDevices(listener, List.copyOf(devices.values()), notTracked.sum(), replaced.sum());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.SilentSender;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// In which steps a listener has taken data from one address. Times are by a clock that advances in whole steps, so
+/// that a pause of the gateway is no silence of its senders.
+///
+/// *Thread-safe* for event loops that note a sighting, and one sampler that does the rest.
+final class Sightings {
+    /// An address sends steadily once it was seen in so many steps.
+    private static final int STEADY_STEPS = 4;
+
+    /// An event loop's handover at the end of the step publishes it. A fence for each would stall the look-ups.
+    private boolean seen;
+
+    private volatile int steps;
+    private @Nullable SendingGaps gaps;
+    private long lastNanos;
+    private long lastEpochMillis;
+
+    void note() {
+        if (!seen) {
+            seen = true;
+        }
+    }
+
+    boolean isKnown() {
+        return seen || steps > 0;
+    }
+
+    boolean isSteady() {
+        return steps == STEADY_STEPS;
+    }
+
+    /// @param keptNanos after so long without data the address is a stranger again
+    void endStep(long clockNanos, long epochMillis, long keptNanos) {
+        if (seen) {
+            if (steps > 0) {
+                gaps = gaps == null ? new SendingGaps(lastNanos) : gaps;
+                gaps.add(clockNanos - lastNanos, clockNanos);
+            }
+            steps = Math.min(STEADY_STEPS, steps + 1);
+            seen = false;
+            lastNanos = clockNanos;
+            lastEpochMillis = epochMillis;
+        } else if (clockNanos - lastNanos >= keptNanos) {
+            steps = 0;
+            gaps = null;
+        }
+    }
+
+    /// Null unless it has sent steadily, and has stopped.
+    @Nullable
+    SilentSender ifSilent(IpAddress address, ListenerName listener, long clockNanos) {
+        return gaps != null && isSteady() && gaps.isUnusual(clockNanos - lastNanos + 1)
+                ? new SilentSender(
+                        address.toString(), listener, lastEpochMillis, TimeUnit.NANOSECONDS.toMillis(gaps.usualNanos()))
+                : null;
+    }
+}

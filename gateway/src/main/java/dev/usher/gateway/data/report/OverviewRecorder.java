@@ -1,0 +1,238 @@
+package dev.usher.gateway.data.report;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.status.DirectorStatus;
+import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.ClusterFigures;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.GatewayOverview;
+import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SenderRate;
+import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.core.verdict.TrafficVerdict;
+import dev.usher.gateway.core.verdict.UnusualClose;
+import dev.usher.gateway.data.environment.DataPlaneDependencies;
+import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.BufferMemoryMonitor;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.state.CloseJudge;
+import dev.usher.gateway.data.state.FallbackSwitch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Ends a step of all listeners every two seconds, and publishes the verdict.
+///
+/// A listener that was removed is still measured, as its last connections can lose messages. *Thread-safe:* one
+/// monitor, which no event loop takes.
+public final class OverviewRecorder implements GatewayOverview {
+    private static final System.Logger LOG = System.getLogger(OverviewRecorder.class.getName());
+
+    private final DataPlaneDependencies shared;
+    private final EventLoops loops;
+    private final BufferMemoryMonitor memory;
+    private final Map<ListenerName, ListenerContext> listening;
+    private final Supplier<List<SpoolBacklog>> spools;
+    private final VerdictLog log = new VerdictLog(LOG::log);
+
+    /// Like the meters, it has the listeners that were ever configured.
+    private final Map<ListenerName, ListenerRecorder> recorders =
+            new TreeMap<>(Comparator.comparing(ListenerName::value));
+
+    private final List<Runnable> observers = new ArrayList<>();
+    private volatile Supplier<List<Finding>> upkeep = List::of;
+    private long measuredNanos;
+    private volatile long measuredEpochMillis;
+    private volatile List<ListenerFigures> listeners = List.of();
+    private volatile List<Finding> findings = List.of(TrafficVerdict.allDelivered(Map.of()));
+
+    public OverviewRecorder(
+            DataPlaneDependencies shared,
+            EventLoops loops,
+            Map<ListenerName, ListenerContext> listening,
+            Supplier<List<SpoolBacklog>> spools,
+            BufferMemoryMonitor memory) {
+        this.memory = memory;
+        this.shared = shared;
+        this.loops = loops;
+        this.listening = listening;
+        this.spools = spools;
+        this.measuredNanos = shared.ticker().nanos();
+        this.measuredEpochMillis = shared.ticker().epochMillis();
+    }
+
+    /// @param notes gives the control plane's findings for each verdict, and must not block
+    public void include(Supplier<List<Finding>> notes) {
+        upkeep = notes;
+    }
+
+    /// Ends a step ahead of its time, without a line in the log. Blocks.
+    public void measureNow() {
+        collectTallies().join();
+        endStep();
+    }
+
+    private CompletableFuture<Boolean> collectTallies() {
+        return loops.collect(
+                        state -> {
+                            state.handOverTallies();
+                            return true;
+                        },
+                        Boolean::logicalAnd)
+                .orTimeout(TrafficSampler.HANDOVER_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> false);
+    }
+
+    /// To be called when the event loops have handed over their tallies.
+    public synchronized void endStepAndLog() {
+        endStep();
+        log.onVerdict(findings, measuredNanos);
+    }
+
+    private synchronized void endStep() {
+        long nowNanos = shared.ticker().nanos();
+        long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nowNanos - measuredNanos));
+        long epochMillis = shared.ticker().epochMillis();
+        var routed = followConfiguration();
+        var byOrphaned = spools.get().stream()
+                .collect(Collectors.partitioningBy(spool -> spool.state() == SpoolBacklog.State.ORPHANED));
+        var used = byOrphaned.getOrDefault(false, List.of()).stream()
+                .collect(Collectors.toMap(SpoolBacklog::listener, spool -> spool, (one, _) -> one));
+        // A refusal at the very end of a step is tallied in the next one.
+        boolean shortOfMemory = memory.wasShortWithin(ListenerFigures.STEP.plusMillis(millis));
+        var figures = new ArrayList<ListenerFigures>();
+        recorders.forEach(
+                (name, recorder) -> figures.add(recorder.endStep(millis, epochMillis, used.get(name), shortOfMemory)));
+        figures.removeIf(each -> !listening.containsKey(each.name())
+                && each.steps().stream()
+                        .allMatch(
+                                step -> step.troubles().isEmpty() && step.held().isEmpty()));
+        measuredNanos = nowNanos;
+        measuredEpochMillis = epochMillis;
+        listeners = List.copyOf(figures);
+        var settings =
+                listening.values().stream().map(ListenerContext::settings).toList();
+        findings = TrafficVerdict.of(
+                figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()), settings, upkeep.get());
+        observers.forEach(Timers::runAndLogExceptions);
+    }
+
+    /// Returns the clusters to which routes lead.
+    private Set<ClusterName> followConfiguration() {
+        var routed = new LinkedHashSet<ClusterName>();
+        for (var listener : listening.values()) {
+            var policy = listener.policy();
+            var routes = policy == null ? listener.settings().routes() : policy.routes();
+            recorders
+                    .computeIfAbsent(listener.name, _ -> new ListenerRecorder(listener))
+                    .configure(listener.unit(), routes);
+            RoutingRule.servicesOf(routes).forEach(service -> routed.add(service.cluster()));
+        }
+        return routed;
+    }
+
+    private List<ClusterFigures> clusters(Set<ClusterName> routed) {
+        var snapshot = shared.snapshots().current();
+        var directors =
+                shared.meters().directorStatuses().stream().collect(Collectors.groupingBy(DirectorStatus::cluster));
+        var fallbacks = new HashMap<ClusterName, String>();
+        shared.meters().fallbacks.values().stream()
+                .filter(FallbackSwitch::isActive)
+                .map(FallbackSwitch::services)
+                .forEach(each ->
+                        fallbacks.put(each.first().cluster(), each.fallback().toString()));
+        var closes = unusualCloses();
+        return routed.stream()
+                .flatMap(name -> Stream.ofNullable(snapshot.cluster(name)))
+                .filter(Cluster::enabled)
+                .map(cluster -> new ClusterFigures(
+                        cluster.name(),
+                        directors.getOrDefault(cluster.name(), List.of()),
+                        fallbacks.get(cluster.name()),
+                        cluster.policies().health().check() != HealthSettings.CheckKind.NONE,
+                        closes.getOrDefault(cluster.name(), Map.of())))
+                .toList();
+    }
+
+    private Map<ClusterName, Map<UnusualClose, List<DirectorName>>> unusualCloses() {
+        var closes = new HashMap<ClusterName, Map<UnusualClose, List<DirectorName>>>();
+        for (var director : shared.directorStates().all()) {
+            director.closeManners()
+                    .flatMap(OverviewRecorder::ifUnusual)
+                    .forEach(close -> closes.computeIfAbsent(director.cluster(), _ -> new TreeMap<>())
+                            .computeIfAbsent(close, _ -> new ArrayList<>())
+                            .add(director.name()));
+        }
+        return closes;
+    }
+
+    private static Stream<UnusualClose> ifUnusual(CloseJudge.Manner manner) {
+        return switch (manner) {
+            case IN_ORDER -> Stream.empty();
+            case NEVER -> Stream.of(UnusualClose.NEVER);
+            case LATE -> Stream.of(UnusualClose.LATE);
+            case RESET -> Stream.of(UnusualClose.RESET);
+            case ONE_AT_A_TIME -> Stream.of(UnusualClose.ONE_AT_A_TIME);
+        };
+    }
+
+    @Override
+    public synchronized void afterEachStep(Runnable observer) {
+        observers.add(observer);
+    }
+
+    @Override
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    @Override
+    public List<ListenerFigures> listeners() {
+        return listeners;
+    }
+
+    @Override
+    public long measuredEpochMillis() {
+        return measuredEpochMillis;
+    }
+
+    @Override
+    public synchronized History history(HistorySpan span) {
+        return new History(
+                measuredEpochMillis,
+                recorders.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> each.getValue().history(span).steps())));
+    }
+
+    @Override
+    public synchronized List<SenderRate> topSenders() {
+        return recorders.values().stream().flatMap(ListenerRecorder::topSenders).toList();
+    }
+
+    @Override
+    public synchronized List<SilentSender> silentSenders() {
+        return recorders.entrySet().stream()
+                .filter(each -> listening.containsKey(each.getKey()))
+                .flatMap(each -> each.getValue().silentSenders().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.usher.gateway.data.count;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.SampleFigures;
+import dev.usher.gateway.core.verdict.SilentSender;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SenderTableTest {
+    private static final IpAddress STEADY = IpAddress.v4(1);
+
+    private final SenderTable senders = new SenderTable(SampleFigures.LISTENER, 100, new FakeTicker());
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void aSteadySenderIsSilentAfterThreeOfItsGapsAndAOneOffNever(int gap) {
+        senders.onAgentServed(IpAddress.v4(2));
+        sendSteadily(gap);
+
+        pass(2 * gap);
+        assertThat(senders.silent()).isEmpty();
+
+        pass(1);
+        assertThat(senders.silent()).extracting(SilentSender::address).containsExactly("0.0.0.1");
+    }
+
+    @Test
+    void agentsAreNoDevices() {
+        sendSteadily(1);
+
+        assertThat(senders.read().devices()).isEmpty();
+    }
+
+    @Test
+    void aFullTableMakesRoomForNewAgentsAndKeepsTheSteadyOnes() {
+        var newcomer = IpAddress.v4(SenderTable.AGENTS_MAX + 1);
+        sendSteadily(1);
+        IntStream.rangeClosed(2, 100_000).forEach(i -> senders.onAgentServed(IpAddress.v4(i)));
+        assertThat(senders.onSeen(newcomer)).isFalse();
+
+        pass(31);
+        senders.onAgentServed(newcomer);
+
+        assertThat(List.of(STEADY, newcomer, IpAddress.v4(2)))
+                .map(senders::onSeen)
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void forgedDevicesNeitherHideTheSilenceOfASteadyOneNorMakeOneSeemSilent() {
+        int forged = 3;
+        for (int step = 0; step < 8; step++) {
+            for (int i = 0; step >= 4 && i < 1000; i++) {
+                sendAsDevice(forged++);
+            }
+            sendAsDevice(1);
+            if (step < 4) {
+                sendAsDevice(2);
+            }
+            pass(1);
+        }
+
+        assertThat(senders.silent()).extracting(SilentSender::address).containsExactly("0.0.0.2");
+    }
+
+    private void sendAsDevice(int address) {
+        var account = senders.acquire(IpAddress.v4(address));
+        account.add(100, 1, 0);
+        account.release();
+    }
+
+    private void sendSteadily(int gap) {
+        for (int i = 0; i < 4; i++) {
+            senders.onAgentServed(STEADY);
+            pass(gap);
+        }
+    }
+
+    private void pass(int steps) {
+        IntStream.range(0, steps).forEach(senders::endStep);
+    }
+}

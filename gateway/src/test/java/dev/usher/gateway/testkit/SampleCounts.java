@@ -1,0 +1,15 @@
+package dev.usher.gateway.testkit;
+
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.SenderTable;
+
+/// Counters for tests without a gateway.
+public final class SampleCounts {
+    private SampleCounts() {}
+
+    public static ListenerCounts ofListener() {
+        return new ListenerCounts(new SenderTable(new ListenerName("agents"), 100, new FakeTicker()));
+    }
+}
