@@ -60,7 +60,7 @@ metrics:
   usher_director_condition: This gauge is 1 for the condition of a Director, which the console and `usher get directors` show too.
   usher_director_in_flight: The number of requests, streams and connections that this gateway has open at a Director.
   usher_director_lookup_failing: This gauge is 1 while the host name of a Director cannot be resolved, and otherwise 0. The last known address stays in use.
-  usher_director_requests_total: The number of exchanges with a Director that have ended, by whether the Director failed or refused them.
+  usher_director_requests_total: The number of exchanges with a Director that have ended, by whether the Director failed, refused or rejected them.
   usher_director_state: This gauge is 1 for the current state of a Director, and 0 for the other states.
   usher_director_weight: The weight with which a Director is chosen now. It is lower during slow start, and 0 while the Director gets no new exchanges.
   usher_discovery_directors: The number of Directors that a pool has by the last good answer of DNS.
@@ -86,6 +86,7 @@ metrics:
   usher_ready: This gauge is 1 if `/readyz` answers 200, and otherwise 0.
   usher_refused_total: The number of connections, requests and datagrams that the gateway refused or ended early. `reason` is the [cause code](causes.md).
   usher_request_duration_seconds: The time from the first byte of a request to the last byte of its response.
+  usher_request_outcomes_total: "The number of HTTP requests that have ended, by [what became of their data](balancing-rules.md#what-an-answer-means). A request without a body counts as `delivered` after any answer of a Director."
   usher_requests_total: The number of HTTP requests that have ended, by the class of their status; `none` means that no status was sent.
   usher_trace_spans_total: "The number of spans in trace exports that were split by `hash_on: trace_id`. `delivered`: a Director has taken them. `rejected`: a Director has refused them for good, so they are lost. `undelivered`: the sender was asked to repeat them, or has left."
   usher_trace_exports_not_split_total: The number of trace exports that the gateway could not read, and that one Director took whole.

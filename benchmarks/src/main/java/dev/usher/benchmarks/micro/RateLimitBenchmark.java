@@ -5,7 +5,7 @@ import dev.usher.gateway.core.config.listener.RateLimitSettings;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.limit.ListenerRateLimiters;
+import dev.usher.gateway.data.policy.ListenerRateLimiters;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import dev.usher.gateway.data.stage.TokenAuthenticationStage;
+import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

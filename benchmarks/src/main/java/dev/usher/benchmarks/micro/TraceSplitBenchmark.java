@@ -1,12 +1,12 @@
 package dev.usher.benchmarks.micro;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.ExportRefused;
-import dev.usher.gateway.data.otlp.MemoryAllowance;
-import dev.usher.gateway.data.otlp.SplitLimits;
-import dev.usher.gateway.data.otlp.TraceSplit;
+import dev.usher.gateway.data.relay.otlp.BodyEncoding;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportRefused;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
+import dev.usher.gateway.data.relay.otlp.SplitLimits;
+import dev.usher.gateway.data.relay.otlp.TraceSplit;
 import dev.usher.gateway.testkit.traces.ExportBodies;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import io.netty.buffer.ByteBuf;

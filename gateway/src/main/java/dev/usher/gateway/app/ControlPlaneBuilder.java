@@ -27,7 +27,7 @@ import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguratio
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
-import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.net.CertificateLoadException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.warmup.WarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.data.tls.CertificateLoadException;
+import dev.usher.gateway.data.net.CertificateLoadException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -7,7 +7,7 @@ import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.server.DataPlane;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.usher.gateway.control.store.StoreCopyFile;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
 import java.nio.file.Path;

@@ -43,7 +43,7 @@ class ArchitectureTest {
         packageImports(ROOT).check(CLASSES);
 
         assertThat(violations(packageImports(BAD_ROOT)))
-                .anyMatch(violation -> violation.startsWith("gateway.data.stage may not import")
+                .anyMatch(violation -> violation.startsWith("gateway.data.policy may not import")
                         && violation.contains("DatabaseApiHandler"))
                 .anyMatch(violation -> violation.contains("UnlistedPackageClass is in no package of the table"))
                 .noneMatch(violation -> violation.contains("ClockReader"));
@@ -93,6 +93,21 @@ class ArchitectureTest {
                 .noneMatch(name -> name.matches(
                         "(io.netty.(channel|handler|util.concurrent)|java.net|java.nio.(channels|file)).*"))
                 .noneMatch(name -> name.matches("java.*(Thread|Executors|ExecutorService|Future).*"));
+    }
+
+    /// Most counters can be changed from nowhere else. These are the ones that other packages read.
+    @Test
+    void onlyOnePackageCountsTraffic() {
+        var callers = CLASSES.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(
+                        call -> call.getTarget()
+                                .getFullName()
+                                .matches(
+                                        ".*\\.(DirectorRuntimeState\\.count|EndpointHealth\\.count|DeviceAccount\\.add|ExchangeMeters\\.(finished|grpcFinished|retried)).*"))
+                .map(call -> call.getOriginOwner().getPackageName());
+
+        assertThat(callers).containsOnly("dev.usher.gateway.data.count");
     }
 
     @Test

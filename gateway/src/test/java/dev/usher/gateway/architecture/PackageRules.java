@@ -38,8 +38,6 @@ record PackageRules(String root) {
                     "gateway.core.explain",
                     List.of("gateway.core.exchange", "gateway.core.model", "gateway.core.net", "gateway.core.status")),
             Map.entry("gateway.core.verdict", List.of("gateway.core")),
-            dataPlane("tally", "state"),
-            dataPlane("overview", "environment listener loop observability state tally"),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(
                     "gateway.core.config",
@@ -49,47 +47,21 @@ record PackageRules(String root) {
                             "membership.protocol",
                             "membership.mesh",
                             "foundation.configreader")),
-            Map.entry("gateway.data.state", List.of("gateway.core", "foundation.time")),
-            Map.entry("gateway.data.spool", List.of("gateway.core", "gateway.data.state", "foundation.time")),
+            Map.entry("gateway.data.net", List.of("gateway.core")),
+            Map.entry("gateway.data.policy", List.of("gateway.core", "foundation.time")),
+            Map.entry("gateway.data.director", List.of("gateway.core", "foundation.time")),
             Map.entry(
-                    "gateway.data.delivery",
-                    List.of("gateway.core", "gateway.data.spool", "gateway.data.state", "foundation.time")),
-            Map.entry("gateway.data.otlp", List.of()),
-            Map.entry("gateway.data.ingress", List.of("gateway.core")),
-            Map.entry("gateway.data.stage", List.of("gateway.core")),
-            Map.entry("gateway.data.balance", List.of("gateway.core", "gateway.data.state")),
-            Map.entry("gateway.data.limit", List.of("gateway.core", "foundation.time")),
-            Map.entry("gateway.data.tracing", List.of("gateway.core", "foundation.configreader")),
-            Map.entry("gateway.data.tls", List.of("gateway.core")),
-            Map.entry(
-                    "gateway.data.relay",
-                    List.of(
-                            "gateway.core",
-                            "gateway.data.decision",
-                            "gateway.data.delivery",
-                            "gateway.data.otlp",
-                            "gateway.data.spool",
-                            "gateway.data.state",
-                            "foundation.probe",
-                            "foundation.time")),
-            Map.entry(
-                    "gateway.data.health",
-                    List.of("gateway.core", "gateway.data.state", "foundation.probe", "foundation.time")),
-            Map.entry("gateway.data.drain", List.of("gateway.core", "gateway.data.state", "foundation.time")),
-            dataPlane("observability", "state tally"),
-            dataPlane(
-                    "pipeline",
-                    "admit decision delivery environment limit listener loop observability relay spool stage state"
-                            + " tally tls tracing upstream"),
-            dataPlane("explain", "admit balance decision limit listener loop relay.http state upstream"),
-            dataPlane("rebalance", "environment loop observability relay state upstream"),
-            dataPlane("admit", "environment ingress limit listener loop observability relay.http stage tls upstream"),
-            dataPlane("loop", "decision delivery environment limit listener otlp relay stage state tally upstream"),
-            dataPlane("listener", "decision environment limit observability relay.http spool state tally tls"),
-            dataPlane("upstream", "balance delivery environment ingress otlp relay state tls traffic"),
-            dataPlane("traffic", "state"),
-            dataPlane("decision", "state"),
-            dataPlane("environment", "ingress observability spool state tracing"),
+                    "gateway.data.director.health",
+                    List.of("gateway.core", "gateway.data.director", "foundation.probe", "foundation.time")),
+            dataPlane("count", "director policy"),
+            dataPlane("observability", "count director", "foundation.configreader"),
+            dataPlane("delivery.spool", "count"),
+            dataPlane("delivery", "count director"),
+            Map.entry("gateway.data.relay.otlp", List.of()),
+            dataPlane("relay", "delivery observability count director", "foundation.probe"),
+            dataPlane("loop", "relay delivery observability count director policy net"),
+            dataPlane("pipeline", "loop relay delivery observability count director policy net"),
+            dataPlane("report", "loop observability count director"),
             Map.entry("gateway.data.server", List.of("gateway.core", "gateway.data", "foundation.time")),
             Map.entry(
                     "gateway.control.store",
@@ -328,27 +300,26 @@ record PackageRules(String root) {
             Map.entry("org.flywaydb", List.of("gateway.control.store.sql")),
             Map.entry("org.sqlite", List.of("gateway.control.store.sql")),
             Map.entry("org.postgresql", List.of("gateway.control.store.sql")),
-            Map.entry("com.fasterxml.jackson", List.of("foundation.configreader", "gateway.data.otlp")),
-            Map.entry("io.airlift", List.of("gateway.data.otlp")),
+            Map.entry("com.fasterxml.jackson", List.of("foundation.configreader", "gateway.data.relay.otlp")),
+            Map.entry("io.airlift", List.of("gateway.data.relay.otlp")),
             Map.entry("org.snakeyaml", List.of("foundation.configreader", "gateway.app.cli")),
             Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
-            Map.entry("io.opentelemetry", List.of("gateway.data.tracing")),
+            Map.entry("io.opentelemetry", List.of("gateway.data.observability")),
             Map.entry("picocli", List.of("gateway.app")));
 
     /// Packages without input and output; they import no library that does any.
-    private static final List<String> PURE_PACKAGES =
-            List.of("gateway.core", "gateway.data.stage", "gateway.data.balance");
+    private static final List<String> PURE_PACKAGES = List.of("gateway.core", "gateway.data.policy");
 
     private static final List<String> PURE_LIBRARIES =
             List.of("java", "javax.net.ssl", "org.jspecify", "com.cronutils");
 
-    /// A package of the data plane that may import `core`, the clock, and the named packages of the data plane.
-    private static Map.Entry<String, List<String>> dataPlane(String name, String imports) {
+    /// A package of the data plane that may import `core`, the clock, the named packages of that plane, and `others`.
+    private static Map.Entry<String, List<String>> dataPlane(String name, String imports, String... others) {
         var siblings = Stream.of(imports.split(" ")).map(each -> "gateway.data." + each);
         return Map.entry(
                 "gateway.data." + name,
-                Stream.concat(Stream.of("gateway.core", "foundation.time"), siblings)
+                Stream.concat(Stream.of("gateway.core", "foundation.time"), Stream.concat(siblings, Stream.of(others)))
                         .toList());
     }
 

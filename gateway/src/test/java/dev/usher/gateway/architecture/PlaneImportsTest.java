@@ -36,13 +36,13 @@ class PlaneImportsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "control.store, dev.usher.gateway.data.state.Switch.Nested, 1",
+        "control.store, dev.usher.gateway.data.director.Switch.Nested, 1",
         "data.relay, static dev.usher.gateway.control.store.Store.LIMIT, 1",
         "core.model, dev.usher.gateway.data.*, 1",
         "data.relay, dev.usher.gateway.app.Gateway, 1",
-        "data.relay, dev.usher.gateway.data.spool.Spool, 0",
+        "data.relay, dev.usher.gateway.data.delivery.spool.Spool, 0",
         "control.store, dev.usher.gateway.core.model.Name, 0",
-        "app, dev.usher.gateway.data.spool.Spool, 0"
+        "app, dev.usher.gateway.data.delivery.spool.Spool, 0"
     })
     void anImportThroughTheWallIsFound(String importer, String imported, int violations) {
         var source = "package dev.usher.gateway." + importer + ";\n\nimport " + imported + ";\n";

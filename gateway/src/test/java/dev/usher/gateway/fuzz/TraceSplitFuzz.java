@@ -2,13 +2,13 @@ package dev.usher.gateway.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.ExportRefused;
-import dev.usher.gateway.data.otlp.ReferenceReading;
-import dev.usher.gateway.data.otlp.SplitLimits;
-import dev.usher.gateway.data.otlp.SplitRun;
-import dev.usher.gateway.data.otlp.TraceRouter;
+import dev.usher.gateway.data.relay.otlp.BodyEncoding;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportRefused;
+import dev.usher.gateway.data.relay.otlp.ReferenceReading;
+import dev.usher.gateway.data.relay.otlp.SplitLimits;
+import dev.usher.gateway.data.relay.otlp.SplitRun;
+import dev.usher.gateway.data.relay.otlp.TraceRouter;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.io.IOException;
 import java.util.Arrays;

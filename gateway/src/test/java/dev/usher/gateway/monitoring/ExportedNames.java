@@ -3,8 +3,8 @@ package dev.usher.gateway.monitoring;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.condition.ClusterConditionRules;
 import dev.usher.gateway.control.condition.Condition;
-import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.verdict.Finding;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +56,6 @@ final class ExportedNames {
         Stream.of(Finding.State.values()).forEach(each -> add("usher_findings", "state", RecordEncoder.code(each)));
         Stream.of(Finding.Severity.values())
                 .forEach(each -> add("usher_findings", "severity", RecordEncoder.code(each)));
-        ExchangeMeters.GRPC_STATUSES.forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));
         Stream.of(GrpcStatus.values())
                 .map(GrpcStatus::name)
                 .forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));

@@ -4,7 +4,7 @@ import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.status.SpoolBacklog;
-import dev.usher.gateway.data.spool.SpoolFolder;
+import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedOutputStream;

@@ -2,8 +2,8 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import dev.usher.gateway.control.api.json.RecordEncoder;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolFolder;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.app.process;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.data.environment.NettyResources;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.loop.NettyResources;
+import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.util.internal.PlatformDependent;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.process;
 
 import dev.usher.foundation.address.HostAndPort;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -87,7 +87,7 @@ public final class LoggingSetup {
                 var line = new JsonObject()
                         .put("time", time)
                         .put("level", level)
-                        .put("logger", event.getLoggerName())
+                        .put("logger", ReleasedLoggerNames.of(event.getLoggerName()))
                         .put("message", formatMessage(event));
                 return (event.getThrown() == null ? line : line.put("stack", stack.toString())).encode() + "\n";
             }

@@ -8,7 +8,7 @@ import dev.usher.gateway.app.takeover.InheritedSocketMatcher.Origin;
 import dev.usher.gateway.app.takeover.Predecessor;
 import dev.usher.gateway.app.takeover.SocketActivation;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;

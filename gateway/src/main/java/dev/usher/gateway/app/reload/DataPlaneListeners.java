@@ -1,10 +1,10 @@
 package dev.usher.gateway.app.reload;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.data.ingress.ProcessFiles;
+import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.gateway.data.net.ProcessFiles;
+import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.server.BoundListener;
-import dev.usher.gateway.data.tls.CertificateLoadException;
-import dev.usher.gateway.data.tls.ReloadableCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

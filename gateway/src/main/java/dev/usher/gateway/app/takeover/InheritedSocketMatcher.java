@@ -2,8 +2,8 @@ package dev.usher.gateway.app.takeover;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
-import dev.usher.gateway.data.ingress.ServerSockets;
-import dev.usher.gateway.data.ingress.ServerSockets.Address;
+import dev.usher.gateway.data.net.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets.Address;
 import io.netty.channel.unix.Socket;
 import io.netty.util.NetUtil;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.usher.gateway.app.takeover;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.systemd.SystemdNotifier;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import io.vertx.core.json.JsonObject;

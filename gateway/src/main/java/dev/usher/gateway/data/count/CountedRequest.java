@@ -6,7 +6,7 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.SpanCounts;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /// What a [RequestCounter] reads of an HTTP exchange. *Confined to one event loop.*

@@ -5,7 +5,7 @@ import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.gateway.data.limit.TokenByteLimiter;
+import dev.usher.gateway.data.policy.TokenByteLimiter;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.count;
 
-import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
 
 /// The place that an exchange takes in a Director's in-flight count, from [#acquire] until its release.
 /// *Confined to one event loop.*

@@ -5,7 +5,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficStep;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.util.HashMap;
 import java.util.Map;
 

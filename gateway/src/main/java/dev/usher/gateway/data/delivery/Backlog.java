@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import java.time.Duration;
 
 /// Messages that leave in order for the Directors of one route, as their [Overflow] sees them.

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /// Fills a [SyslogBacklog], and is told what that does. *Confined to one event loop.*

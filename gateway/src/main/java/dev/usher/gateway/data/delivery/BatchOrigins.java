@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolBatch.Kind;
-import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import io.netty.buffer.ByteBuf;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

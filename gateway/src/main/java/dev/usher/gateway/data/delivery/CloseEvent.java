@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.CloseJudge;
+import dev.usher.gateway.data.director.CloseJudge;
 
 /// What a [CloseMachine] is told.
 sealed interface CloseEvent {

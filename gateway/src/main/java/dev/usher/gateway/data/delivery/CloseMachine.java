@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.delivery.CloseSigns.Sign;
-import dev.usher.gateway.data.state.CloseJudge.Close;
-import dev.usher.gateway.data.state.CloseJudge.Connection;
-import dev.usher.gateway.data.state.CloseJudge.Manner;
-import dev.usher.gateway.data.state.CloseJudge.Phase;
-import dev.usher.gateway.data.state.CloseJudge.Ruling;
-import dev.usher.gateway.data.state.CloseJudge.Standing;
+import dev.usher.gateway.data.director.CloseJudge.Close;
+import dev.usher.gateway.data.director.CloseJudge.Connection;
+import dev.usher.gateway.data.director.CloseJudge.Manner;
+import dev.usher.gateway.data.director.CloseJudge.Phase;
+import dev.usher.gateway.data.director.CloseJudge.Ruling;
+import dev.usher.gateway.data.director.CloseJudge.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

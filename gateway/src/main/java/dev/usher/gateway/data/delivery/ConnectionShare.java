@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.CloseJudge;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.concurrent.Executor;
 
 /// The part that one backlog has in a [DirectorConnection]. *Confined to the event loop of that backlog,* but for

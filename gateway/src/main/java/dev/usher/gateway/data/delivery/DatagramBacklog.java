@@ -2,9 +2,9 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolQueue;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
+import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Objects;

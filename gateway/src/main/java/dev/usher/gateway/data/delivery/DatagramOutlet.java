@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

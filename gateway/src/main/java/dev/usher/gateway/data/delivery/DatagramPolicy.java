@@ -4,7 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.Spool;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;

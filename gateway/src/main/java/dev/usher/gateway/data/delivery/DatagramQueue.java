@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolBatch.Kind;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;

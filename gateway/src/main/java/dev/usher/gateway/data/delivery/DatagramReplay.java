@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;

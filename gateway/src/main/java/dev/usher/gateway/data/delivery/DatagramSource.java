@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 
 /// What the datagrams of one sender in a [DatagramQueue] have in common.
 ///

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

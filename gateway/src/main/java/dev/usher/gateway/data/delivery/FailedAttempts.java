@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

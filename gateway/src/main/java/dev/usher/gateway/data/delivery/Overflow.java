@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
 /// What becomes of the messages of a [Backlog] that no Director takes: they [wait][#WAIT], are [dropped][Drop], go

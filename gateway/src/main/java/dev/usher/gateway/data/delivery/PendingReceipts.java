@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.count.InFlightSlot;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

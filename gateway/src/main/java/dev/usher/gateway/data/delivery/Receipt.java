@@ -3,9 +3,9 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
-import dev.usher.gateway.data.state.CloseJudge;
-import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
 /// How Directors show that they have read messages. It has the only test for "the Director has failed", and the only

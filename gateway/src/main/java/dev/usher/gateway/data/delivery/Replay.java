@@ -2,10 +2,10 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolChunk;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolChunk;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

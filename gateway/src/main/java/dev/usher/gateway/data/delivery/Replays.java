@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.spool.SpoolQueue;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

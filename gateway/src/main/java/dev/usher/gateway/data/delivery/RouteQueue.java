@@ -3,8 +3,8 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the queue of a spool that belongs to a route. *Confined to one event loop.*

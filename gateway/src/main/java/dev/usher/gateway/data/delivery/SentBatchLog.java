@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

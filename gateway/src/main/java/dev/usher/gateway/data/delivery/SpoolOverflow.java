@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.spool.SpoolQueue;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

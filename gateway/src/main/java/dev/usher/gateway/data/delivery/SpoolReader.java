@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolChunk;
-import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolChunk;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.ConnectionOrder;
-import dev.usher.gateway.data.spool.SpoolQueue;
+import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a later backlog of a source from entering the spool before an earlier one. *Confined to one event loop.*

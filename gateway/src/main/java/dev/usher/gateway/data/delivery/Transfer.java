@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 
 /// Some messages of one [SyslogBacklog] on their way to one Director, from the first write until their receipt.
 /// *Confined to the event loop of that backlog.*

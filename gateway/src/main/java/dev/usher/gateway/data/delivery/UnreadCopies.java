@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiFunction;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.time.Ticker;
-import dev.usher.gateway.data.otlp.MemoryAllowance;
 import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

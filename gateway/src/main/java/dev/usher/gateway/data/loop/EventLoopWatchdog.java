@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.data.environment.NettyResources;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,10 +1,7 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.gateway.data.delivery.DirectorConnections;
-import dev.usher.gateway.data.environment.DataPlaneDependencies;
-import dev.usher.gateway.data.environment.NettyResources;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
-import dev.usher.gateway.data.upstream.ReconnectTargets;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.IdentityHashMap;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.loop;
 import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
-import dev.usher.gateway.data.otlp.SplitLimits;
+import dev.usher.gateway.data.relay.otlp.SplitLimits;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

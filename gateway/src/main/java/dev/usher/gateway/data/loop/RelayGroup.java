@@ -2,9 +2,9 @@ package dev.usher.gateway.data.loop;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 

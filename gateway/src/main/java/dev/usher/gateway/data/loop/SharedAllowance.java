@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.loop;
 
-import dev.usher.gateway.data.otlp.MemoryAllowance;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

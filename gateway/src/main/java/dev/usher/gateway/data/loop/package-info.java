@@ -1,4 +1,6 @@
-/// Holds the exchanges of each event loop, and what event loops share. Other threads reach them through [EventLoops].
+/// What the exchanges of one event loop or one listener share: settings, limits, memory, and the clusters of the
+/// current
+/// snapshot with their connection pools.
 @NullMarked
 package dev.usher.gateway.data.loop;
 

@@ -12,7 +12,7 @@ import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.count.ExchangeMeters;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.ListenerMeters;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

@@ -1,5 +1,4 @@
-/// Metrics in Prometheus format, and the access log with one line for each exchange. The relays and the
-/// pipeline write to both. The only package that uses Micrometer and the Prometheus client.
+/// Shows traffic to people and their tools: Prometheus metrics, the access log, spans, and the records for `explain`.
 @NullMarked
 package dev.usher.gateway.data.observability;
 

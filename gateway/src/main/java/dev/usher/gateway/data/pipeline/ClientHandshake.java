@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.net.ClientHandshakeFailure;
+import dev.usher.gateway.data.net.UnencryptedAlertReader;
 import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
-import dev.usher.gateway.data.tls.ClientHandshakeFailure;
-import dev.usher.gateway.data.tls.UnencryptedAlertReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

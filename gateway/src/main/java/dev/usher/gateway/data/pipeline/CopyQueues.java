@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RoutedExchange;
-import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;

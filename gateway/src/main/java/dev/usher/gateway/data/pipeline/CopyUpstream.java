@@ -4,8 +4,8 @@ import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.data.delivery.UnreadLedger;
-import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import java.util.Objects;
 
 /// Connects to the Directors of a `copy_to`, within the memory of its [CopyQueue]. *Confined to one event loop.*

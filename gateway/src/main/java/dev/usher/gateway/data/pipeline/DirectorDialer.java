@@ -2,12 +2,12 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
-import dev.usher.gateway.data.state.EndpointHealth;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.Consumer;

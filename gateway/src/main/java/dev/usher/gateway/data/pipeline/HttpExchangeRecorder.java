@@ -5,11 +5,10 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.count.RequestCounter;
-import dev.usher.gateway.data.decision.DecisionRecord;
-import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 

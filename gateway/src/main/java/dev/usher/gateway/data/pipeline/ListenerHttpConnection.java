@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.listener.AdmittedConnection;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

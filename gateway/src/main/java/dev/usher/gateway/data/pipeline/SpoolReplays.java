@@ -1,18 +1,18 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.decision.DecisionRecord;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.SpoolReader;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.RelayGroup;
+import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.spool.SpoolQueue;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;

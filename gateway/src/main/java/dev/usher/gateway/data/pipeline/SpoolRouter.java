@@ -5,13 +5,12 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
-import dev.usher.gateway.data.admit.Authoriser;
 import dev.usher.gateway.data.delivery.RouteQueue;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.upstream.RouteSelectors;
-import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.RouteSelectors;
+import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the Directors for the batches of one queue. They were authorised when they arrived, so allow-lists and tokens

@@ -7,11 +7,11 @@ import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.SpoolReader;
 import dev.usher.gateway.data.delivery.SyslogReplay;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
-import dev.usher.gateway.data.spool.SpoolOrigin;
-import dev.usher.gateway.data.upstream.ServiceDirectorSelector;
 import java.util.Objects;
 
 /// Gives a [SyslogReplay] what it needs of the gateway. *Confined to one event loop.*

@@ -2,10 +2,9 @@ package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.admit.ConnectionAdmission;
-import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.relay.syslog.ReadTurns;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.ProxyHeader;

@@ -1,4 +1,5 @@
-/// Takes HTTP, TCP and UDP traffic from its socket to its relay and to the access log. Called by `data.server`.
+/// Takes each exchange through its stages, from the admission of its connection to its line in the access log. It also
+/// explains those decisions, and moves long-lived streams between Directors.
 @NullMarked
 package dev.usher.gateway.data.pipeline;
 

@@ -18,7 +18,7 @@ import dev.usher.gateway.data.count.HeavyHitters;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.count.ListenerTally;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.ListenerContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoops;
-import dev.usher.gateway.data.tls.ReloadableCertificates;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.net.ReloadableCertificates;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

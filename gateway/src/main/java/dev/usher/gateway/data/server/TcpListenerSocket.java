@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.server;
 
-import dev.usher.gateway.data.environment.NettyResources;
-import dev.usher.gateway.data.listener.ListenerContext;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import io.netty.bootstrap.ServerBootstrap;

@@ -2,10 +2,10 @@ package dev.usher.gateway.data.server;
 
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
-import dev.usher.gateway.data.admit.OpenFileBudget;
-import dev.usher.gateway.data.environment.NettyResources;
-import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.NettyResources;
+import dev.usher.gateway.data.pipeline.OpenFileBudget;
 import dev.usher.gateway.data.pipeline.UdpSocketPipeline;
 import dev.usher.gateway.data.relay.datagram.EpollUdpSocket;
 import dev.usher.gateway.data.relay.datagram.PortableUdpSocket;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.time.FreePorts;
-import dev.usher.gateway.data.ingress.ServerSockets;
+import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;

@@ -17,7 +17,7 @@ import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
-import dev.usher.gateway.data.state.FallbackSwitch.Availability;
+import dev.usher.gateway.data.director.FallbackSwitch.Availability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

@@ -25,7 +25,7 @@ import dev.usher.gateway.control.store.TokenSilence;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
-import dev.usher.gateway.data.state.FallbackSwitch.Availability;
+import dev.usher.gateway.data.director.FallbackSwitch.Availability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

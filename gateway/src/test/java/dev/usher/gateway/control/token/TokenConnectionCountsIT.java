@@ -14,7 +14,7 @@ import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.status.TokenUsageProvider;
-import dev.usher.gateway.data.state.FallbackSwitch.Availability;
+import dev.usher.gateway.data.director.FallbackSwitch.Availability;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.usher.gateway.data.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SampleClusters;

@@ -6,7 +6,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SampleExchanges;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;

@@ -15,7 +15,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.FlowDatagrams;
 import dev.usher.gateway.testkit.RawClient;

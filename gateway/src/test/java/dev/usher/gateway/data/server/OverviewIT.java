@@ -7,7 +7,7 @@ import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.ScaledTicker;

@@ -19,7 +19,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;

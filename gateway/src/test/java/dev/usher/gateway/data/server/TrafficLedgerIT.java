@@ -6,7 +6,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.gateway.core.status.TrafficStep;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;

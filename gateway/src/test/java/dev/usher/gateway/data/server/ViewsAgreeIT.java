@@ -8,7 +8,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.TrafficStep;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.ListenerFigures;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.SampleClusters;

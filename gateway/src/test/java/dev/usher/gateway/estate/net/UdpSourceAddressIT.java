@@ -8,7 +8,7 @@ import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;

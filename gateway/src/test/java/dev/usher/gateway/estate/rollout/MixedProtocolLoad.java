@@ -75,6 +75,7 @@ final class MixedProtocolLoad implements AutoCloseable {
     private final String authorization;
     private volatile boolean directorsMayDie;
     private volatile boolean endlessCalls;
+    private volatile boolean repeatsNotFound;
     private volatile boolean finishing;
 
     MixedProtocolLoad(List<RestartableGateway> gateways, String cluster) {
@@ -95,6 +96,11 @@ final class MixedProtocolLoad implements AutoCloseable {
     /// While this is set, 1012 may mean a lost Director, so WebSockets repeat what was not acknowledged.
     void setDirectorsMayDie(boolean mayDie) {
         directorsMayDie = mayDie;
+    }
+
+    /// For a release that answers 404, so that the audit can still demand every event.
+    void repeatAfterNotFound() {
+        repeatsNotFound = true;
     }
 
     void keepGrpcCallsOpen() {
@@ -257,6 +263,7 @@ final class MixedProtocolLoad implements AutoCloseable {
             return switch (status) {
                 case 200 -> delivered();
                 case 502, 503, 504 -> Outcome.RETRYABLE;
+                case 404 -> repeatsNotFound ? Outcome.RETRYABLE : error(status);
                 default -> error(status);
             };
         }

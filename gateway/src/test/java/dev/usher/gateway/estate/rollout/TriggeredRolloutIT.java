@@ -81,6 +81,7 @@ class TriggeredRolloutIT {
     @ValueSource(ints = {503, 404})
     void aReleaseThatIsHealthyButRefusesRequestsIsRolledBack(int status) {
         try (var rollout = new RolloutScenario(estate, CLUSTER)) {
+            rollout.load().repeatAfterNotFound();
             rollout.machines().forEach(machine -> machine.refuseEventsAt(rollout.to(), status));
 
             rollout.soak(Duration.ofHours(1)).setUpdate(JsonObject.of("method", "immediate"));

@@ -7,8 +7,8 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
-import dev.usher.gateway.data.spool.Spool;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.director.EndpointHealth;
 import org.jspecify.annotations.Nullable;
 
 /// What a [DatagramRelay] asks of the pipeline, and tells it. *Confined to one event loop.*

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.data.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.delivery.DatagramOutlet;
 import dev.usher.gateway.data.delivery.DatagramQueue;
 import dev.usher.gateway.data.delivery.Receipt;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

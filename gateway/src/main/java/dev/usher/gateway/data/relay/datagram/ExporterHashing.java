@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

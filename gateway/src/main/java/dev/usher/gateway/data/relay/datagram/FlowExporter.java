@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
-import dev.usher.gateway.data.spool.SpoolBatch;
-import dev.usher.gateway.data.state.EndpointHealth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SpoolOrigin;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import java.util.Comparator;
 
 /// What the datagrams of a session have in common. Comparable, so that a map stays fast when senders choose keys with

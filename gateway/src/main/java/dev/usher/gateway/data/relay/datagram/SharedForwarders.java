@@ -5,9 +5,9 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.EndpointHealth;
-import dev.usher.gateway.data.state.WeightedTurns;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.WeightedTurns;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.datagram;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.BacklogGauge;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 
 /// The sockets or connections of one route, for the sources that have no socket of their own. *Confined to one event
 /// loop.*

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.DeviceRates;
+import dev.usher.gateway.data.director.ThrottleOrder;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
-import dev.usher.gateway.data.state.ThrottleOrder;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.function.IntConsumer;

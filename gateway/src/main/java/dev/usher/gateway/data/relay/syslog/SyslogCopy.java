@@ -8,8 +8,8 @@ import dev.usher.gateway.data.delivery.BacklogOwner;
 import dev.usher.gateway.data.delivery.Overflow;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

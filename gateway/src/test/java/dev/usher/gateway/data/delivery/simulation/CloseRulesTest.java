@@ -2,8 +2,8 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.state.CloseJudge.Manner;
-import dev.usher.gateway.data.state.CloseJudge.Ruling;
+import dev.usher.gateway.data.director.CloseJudge.Manner;
+import dev.usher.gateway.data.director.CloseJudge.Ruling;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

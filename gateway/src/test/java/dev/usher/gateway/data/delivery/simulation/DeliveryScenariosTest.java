@@ -3,7 +3,7 @@ package dev.usher.gateway.data.delivery.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.CloseJudge;
+import dev.usher.gateway.data.director.CloseJudge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -63,8 +63,8 @@ class DeliverySim {
             delivery.CloseMachine.resetsNormally,      0, sent again without a reason
             delivery.Replay.deleteSettled,             0, does not drain
             delivery.Replay.rewind,                    0, lost uncounted
-            spool.SpoolBatch.sentBefore,               0, duplicates are not counted
-            spool.SpoolSync.start,                     0, lost uncounted
+            delivery.spool.SpoolBatch.sentBefore,      0, duplicates are not counted
+            delivery.spool.SpoolSync.start,            0, lost uncounted
             """)
     void findsABrokenRule(String method, long result, String violation) throws ReflectiveOperationException {
         assertFinds(method, result, violation);

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.data.state.CloseJudge;
-import dev.usher.gateway.data.state.DirectorHealth;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
-import dev.usher.gateway.data.state.DirectorStateRegistry;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorStateRegistry;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.StreamSocket;
-import dev.usher.gateway.data.state.CloseJudge;
+import dev.usher.gateway.data.director.CloseJudge;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;

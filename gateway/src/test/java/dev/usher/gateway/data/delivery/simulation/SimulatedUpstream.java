@@ -10,7 +10,7 @@ import dev.usher.gateway.data.delivery.EmptyConnections;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
-import dev.usher.gateway.data.state.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

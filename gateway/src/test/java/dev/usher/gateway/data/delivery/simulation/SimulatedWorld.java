@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.spool.SimulatedDisk;
+import dev.usher.gateway.data.delivery.spool.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.gateway.testkit.UdpPeer.Datagram;

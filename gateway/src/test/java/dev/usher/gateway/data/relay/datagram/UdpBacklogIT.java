@@ -4,7 +4,7 @@ import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.TestGateway;
 import java.time.Duration;

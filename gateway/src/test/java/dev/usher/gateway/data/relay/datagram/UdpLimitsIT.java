@@ -8,7 +8,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.SampleExchanges;
 import java.time.Duration;
 import java.util.stream.IntStream;

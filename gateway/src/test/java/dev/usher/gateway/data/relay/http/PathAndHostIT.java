@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;

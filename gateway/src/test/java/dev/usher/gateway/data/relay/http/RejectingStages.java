@@ -9,7 +9,8 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.data.count.InFlightSlot;
-import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
@@ -18,7 +19,6 @@ import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import dev.usher.gateway.testkit.SampleExchanges;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.syslog.ChangingDirector.Service;
-import dev.usher.gateway.data.state.EndpointHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;

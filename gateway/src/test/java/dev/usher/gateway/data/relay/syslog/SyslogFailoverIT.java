@@ -12,7 +12,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;

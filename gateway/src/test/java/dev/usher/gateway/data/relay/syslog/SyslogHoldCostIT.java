@@ -5,7 +5,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.CloseJudge;
+import dev.usher.gateway.data.director.CloseJudge;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.ScaledTicker;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.data.count.Count;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.syslog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.state.ThrottleOrder;
+import dev.usher.gateway.data.director.ThrottleOrder;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.SampleExchanges;

@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import org.jspecify.annotations.Nullable;
 
 /// What a listener knows and limits of one client connection.

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.ExportResponses;
-import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportResponses;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -70,14 +70,12 @@ public final class AnswerWords {
         }
     }
 
-    /// The start of `words` as one line, with `*` for each character of a credential of `exchange`.
-    public static String clean(String words, RelayedExchange exchange) {
-        var secrets = new ArrayList<>(AccessTokenExtractor.allTokens(
-                exchange.requestHead(), exchange.context.settings().http().tokenHeader()));
-        var headers = exchange.authenticated().routed().headers();
-        headers.fixed().forEach((name, value) -> {
-            if (headers.secret().contains(name) || name.equalsIgnoreCase("authorization")) {
-                secrets.addAll(formsOf(value.reveal()));
+    /// The start of `words` as one line, with `*` for each character of a credential of the request or the service.
+    static String clean(String words, List<String> tokens, ServiceHeaders headers) {
+        var secrets = new ArrayList<>(tokens);
+        headers.forEachFixed(false, (name, value) -> {
+            if (value != null && (headers.secret().contains(name) || name.equalsIgnoreCase("authorization"))) {
+                secrets.addAll(formsOf(value));
             }
         });
         return clean(words, secrets);

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

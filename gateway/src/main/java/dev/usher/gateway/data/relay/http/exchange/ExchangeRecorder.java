@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.observability.DecisionRecord;
 
 /// Counts and logs the exchanges of one connection, and its end.
 public interface ExchangeRecorder {

@@ -15,13 +15,13 @@ import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.count.ClusterCounts;
 import dev.usher.gateway.data.count.CountedRequest;
 import dev.usher.gateway.data.count.LatencyHistogram;
+import dev.usher.gateway.data.director.DirectorChoice;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import dev.usher.gateway.data.relay.http.message.TokenMask;
-import dev.usher.gateway.data.state.DirectorChoice;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

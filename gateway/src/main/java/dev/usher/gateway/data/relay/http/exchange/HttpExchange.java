@@ -6,6 +6,8 @@ import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.PeerComparison;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
@@ -13,7 +15,6 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
-import dev.usher.gateway.data.state.PeerComparison;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -250,6 +251,15 @@ public final class HttpExchange extends RelayedExchange {
         bindingKey = key;
     }
 
+    /// Makes the words of a Director fit to be shown.
+    public String clean(String words) {
+        return AnswerWords.clean(
+                words,
+                AccessTokenExtractor.allTokens(
+                        request.head(), context.settings().http().tokenHeader()),
+                authenticated().routed().headers());
+    }
+
     private boolean tryQuote() {
         return slot != null && slot.director().tryQuote(lastNanos());
     }
@@ -277,9 +287,9 @@ public final class HttpExchange extends RelayedExchange {
         summary.completed = true;
         recordAnswer();
         if (summary.grpcErrorFields != null && tryQuote()) {
-            summary.setQuote(AnswerWords.clean(AnswerWords.ofGrpc(summary.grpcErrorFields), this));
+            summary.setQuote(clean(AnswerWords.ofGrpc(summary.grpcErrorFields)));
         } else if (sample != null) {
-            summary.setQuote(AnswerWords.clean(sample.words(), this));
+            summary.setQuote(clean(sample.words()));
         }
         if (outcome != null) {
             outcome.onAnswered();

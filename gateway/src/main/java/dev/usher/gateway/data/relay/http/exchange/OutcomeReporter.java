@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.state.RequestOutcome;
+import dev.usher.gateway.data.director.RequestOutcome;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BiConsumer;

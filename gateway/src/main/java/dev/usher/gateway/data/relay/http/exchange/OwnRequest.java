@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.http.exchange;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.RequestCounter;
-import dev.usher.gateway.data.decision.DecisionRecord;
+import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.data.count.InFlightSlot;
-import dev.usher.gateway.data.state.RequestOutcome;
+import dev.usher.gateway.data.director.RequestOutcome;
 
 /// Finds a Director for an authorised request, and another one when that fails.
 public interface RequestDispatcher {

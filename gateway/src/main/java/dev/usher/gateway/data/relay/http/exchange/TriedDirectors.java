@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.snapshot.Director;
-import dev.usher.gateway.data.state.ClusterBalancingState;
+import dev.usher.gateway.data.director.ClusterBalancingState;
 import java.util.List;
 
 /// The Directors to which one request was already sent, or that could not be connected, as bit sets of their

@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
-import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
@@ -10,6 +9,7 @@ import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseStatus;

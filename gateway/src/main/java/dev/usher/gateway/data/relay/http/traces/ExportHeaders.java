@@ -2,9 +2,9 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import static dev.usher.gateway.core.config.listener.IngestProtocol.GRPC_TRACES_PATH;
 
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.ExportFormat;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.otlp.BodyEncoding;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,12 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.SpanCounts;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.ExportResponses;
-import dev.usher.gateway.data.otlp.TracePart;
-import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportResponses;
+import dev.usher.gateway.data.relay.otlp.TracePart;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Objects;
@@ -105,7 +104,7 @@ final class ExportOutcome {
 
     /// Behind a colon; empty for no words.
     private String quote(String words) {
-        var line = AnswerWords.clean(words, exchange);
+        var line = exchange.clean(words);
         return line.isEmpty() ? "" : ": " + line;
     }
 
@@ -138,7 +137,7 @@ final class ExportOutcome {
                 var words = problem.answer.meaning() == DirectorAnswer.Meaning.ACCEPTED
                         ? responses.message()
                         : problem.answer.words();
-                summary.setQuote(AnswerWords.clean(words, exchange));
+                summary.setQuote(exchange.clean(words));
             }
             summary.setDetail(
                     parts == 0 ? problem.detail : split + ", " + (spans - delivered) + " not taken: " + problem.detail);

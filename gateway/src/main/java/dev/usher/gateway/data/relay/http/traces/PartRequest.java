@@ -1,16 +1,16 @@
 package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.ExportResponses;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.OwnRequest;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.otlp.BodyEncoding;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportResponses;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;

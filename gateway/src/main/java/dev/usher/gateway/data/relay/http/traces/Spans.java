@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.core.exchange.RoutedExchange;
-import dev.usher.gateway.data.otlp.BodyEncoding;
-import dev.usher.gateway.data.otlp.MemoryAllowance;
-import dev.usher.gateway.data.otlp.TracePart;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.otlp.BodyEncoding;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
+import dev.usher.gateway.data.relay.otlp.TracePart;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import dev.usher.gateway.data.otlp.MemoryAllowance;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RoutedExchange;
-import dev.usher.gateway.data.otlp.TraceRouter;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
-import dev.usher.gateway.data.state.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.otlp.TraceRouter;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -2,18 +2,18 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import static dev.usher.gateway.core.config.listener.IngestProtocol.GRPC_TRACES_PATH;
 import static dev.usher.gateway.core.config.listener.IngestProtocol.HTTP_TRACES_PATH;
-import static dev.usher.gateway.data.otlp.ExportFormat.GRPC_PREFIX_BYTES;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.GRPC_PREFIX_BYTES;
 
 import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.otlp.ExportRefused;
-import dev.usher.gateway.data.otlp.MemoryAllowance;
-import dev.usher.gateway.data.otlp.SplitLimits;
 import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
+import dev.usher.gateway.data.relay.otlp.ExportRefused;
+import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
+import dev.usher.gateway.data.relay.otlp.SplitLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;

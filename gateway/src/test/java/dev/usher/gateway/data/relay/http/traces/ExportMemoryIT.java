@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import static dev.usher.gateway.data.otlp.ExportFormat.GRPC;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.GRPC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.otlp.SenderCompression;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.SenderCompression;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.traces.TraceBatches;

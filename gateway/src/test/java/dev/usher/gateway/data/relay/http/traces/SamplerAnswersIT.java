@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import static dev.usher.gateway.data.otlp.ExportFormat.GRPC;
-import static dev.usher.gateway.data.otlp.ExportFormat.JSON;
-import static dev.usher.gateway.data.otlp.ExportFormat.PROTOBUF;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.GRPC;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.JSON;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.PROTOBUF;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ScaledTicker;

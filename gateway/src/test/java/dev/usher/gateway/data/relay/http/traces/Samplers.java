@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import static dev.usher.gateway.data.otlp.ExportFormat.PROTOBUF;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.PROTOBUF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.data.otlp.SenderCompression;
+import dev.usher.gateway.data.relay.otlp.SenderCompression;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.traces.ExportBodies;

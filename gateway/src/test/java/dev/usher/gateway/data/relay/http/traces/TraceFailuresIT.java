@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import static dev.usher.gateway.data.otlp.ExportFormat.GRPC;
-import static dev.usher.gateway.data.otlp.ExportFormat.PROTOBUF;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.GRPC;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.PROTOBUF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.otlp.ExportFormat;
-import dev.usher.gateway.data.state.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ScaledTicker;

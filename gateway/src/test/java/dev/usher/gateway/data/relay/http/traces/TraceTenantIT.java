@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.http.traces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import java.util.Random;

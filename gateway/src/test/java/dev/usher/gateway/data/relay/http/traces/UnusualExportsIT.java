@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.relay.http.traces;
 
-import static dev.usher.gateway.data.otlp.ExportFormat.GRPC;
-import static dev.usher.gateway.data.otlp.ExportFormat.JSON;
-import static dev.usher.gateway.data.otlp.ExportFormat.PROTOBUF;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.GRPC;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.JSON;
+import static dev.usher.gateway.data.relay.otlp.ExportFormat.PROTOBUF;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.verdict.Finding;
-import dev.usher.gateway.data.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import dev.usher.gateway.testkit.traces.ExportBodies;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;

@@ -1,0 +1,90 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/// The connections of each source in the order of their arrival. When a Device reconnects, the gateway may read the
+/// new connection before the rest of the old one, so the new one spools nothing until the old one has ended.
+/// *Thread-safe:* one monitor. It has at most one entry for each connection.
+public final class ConnectionOrder {
+    /// A connection that is still open after ten periodic runs beside a later one is not being replaced by that. A run
+    /// in which it is not read counts for a tenth. Three runs in which it brings nothing show as much.
+    private static final int OVERLAP_MAX = 100;
+
+    private static final int OVERLAP_WHILE_READ = 10;
+    private static final int OVERLAP_WHILE_SILENT = 34;
+
+    private final Map<IpAddress, SequencedSet<Place>> lines = new HashMap<>();
+
+    public synchronized Place add(IpAddress source) {
+        var place = new Place(source);
+        var line = lines.computeIfAbsent(source, _ -> new LinkedHashSet<>());
+        if (!line.isEmpty()) {
+            line.getLast().followed = true;
+            place.waits = true;
+        }
+        line.add(place);
+        return place;
+    }
+
+    private synchronized void remove(Place place) {
+        place.waits = false;
+        var line = lines.computeIfPresent(place.source, (_, all) -> all.remove(place) && all.isEmpty() ? null : all);
+        if (line != null && line.getFirst().waits) {
+            line.getFirst().waits = false;
+            var wake = line.getFirst().wake;
+            if (wake != null) {
+                wake.run();
+            }
+        }
+    }
+
+    /// That of one connection, whose event loop calls its methods.
+    public final class Place {
+        private final IpAddress source;
+        private volatile boolean waits;
+        private volatile boolean followed;
+        private volatile @Nullable Runnable wake;
+        private int overlap;
+
+        private Place(IpAddress source) {
+            this.source = source;
+        }
+
+        /// Keeps the place beyond the end of the socket, until [#leave].
+        ///
+        /// @param onFirst runs on any thread when it no longer waits
+        public void hold(Runnable onFirst) {
+            wake = onFirst;
+        }
+
+        public boolean waits() {
+            return waits;
+        }
+
+        /// To be called with each periodic run while the connection is open and the spool has room.
+        public void onStillOpen(boolean isRead, boolean isSilent) {
+            if (followed && overlap < OVERLAP_MAX) {
+                int whileRead = isSilent ? OVERLAP_WHILE_SILENT : OVERLAP_WHILE_READ;
+                overlap += isRead ? whileRead : 1;
+                if (overlap >= OVERLAP_MAX) {
+                    leave();
+                }
+            }
+        }
+
+        public void onSocketClosed() {
+            if (wake == null) {
+                leave();
+            }
+        }
+
+        public void leave() {
+            remove(this);
+        }
+    }
+}

@@ -1,0 +1,313 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// One append-only file of records, and how far it is read and confirmed. *Confined to one thread.*
+final class Segment {
+    private static final int READ_BYTES = 256 << 10;
+    private static final int CURSOR_BYTES = 20;
+    private static final Position START = new Position(SegmentFormat.FILE_HEADER_BYTES, 0);
+
+    final SegmentName name;
+
+    /// Whether another process wrote it.
+    final boolean adopted;
+
+    final long marker;
+    int bytes;
+    int messages;
+    long oldestMillis;
+    long newestMillis;
+
+    /// Its content while the disk does not take it; it is replayed from here all the same.
+    @Nullable
+    ByteBuffer unwritten;
+
+    /// Null unless a sync has failed.
+    @Nullable
+    UnsyncedTail unsyncedTail;
+
+    /// How many of its messages newer ones can no longer overtake.
+    int deliveredMessages;
+
+    private final SpoolStorage storage;
+    private final Reader reader;
+    private Position synced = new Position(0, 0);
+    private Position confirmed = START;
+    private Position read = START;
+
+    /// A Director may have got the records before this offset.
+    private int sentOffset;
+
+    /// What the next process would take for `sentOffset`.
+    private int savedSentOffset;
+
+    /// Whether the cursor was changed, and whether a write of it has failed, since [#prepareCursorSync].
+    private boolean cursorChanged;
+
+    private boolean cursorWriteFailed;
+
+    interface Reader {
+        /// Fewer bytes if the file ends before, and none if it is missing.
+        ByteBuffer read(Path file, long offset, int length) throws IOException;
+    }
+
+    /// @param messages how many lie before `offset`
+    record Position(int offset, int messages) {}
+
+    /// @param damagedMessages how many were skipped
+    record Part(List<SpoolBatch> batches, Position end, int damagedMessages) {}
+
+    /// Waiting does not make such a file readable.
+    static final class NewerFormatException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NewerFormatException(Path file, int version) {
+            super(file + ": format " + version + " (expected: 1; a newer release wrote it)");
+        }
+    }
+
+    Segment(SegmentName name, long marker, boolean adopted, SpoolStorage storage, Reader reader) {
+        this.storage = storage;
+        this.reader = reader;
+        this.name = name;
+        this.marker = marker;
+        this.adopted = adopted;
+    }
+
+    /// Reads only the ends of the file, unless its tail is cut. A file that is missing was cut to nothing.
+    ///
+    /// @throws IOException also if it has a newer format
+    static Segment open(SegmentName name, SpoolStorage storage, Reader reader) throws IOException {
+        var file = name.file();
+        var header = SegmentFormat.readFileHeader(reader.read(file, 0, SegmentFormat.FILE_HEADER_BYTES));
+        if (header != null && header.version() != SegmentFormat.VERSION) {
+            throw new NewerFormatException(file, header.version());
+        }
+        // Before the size, as a gateway may be appending.
+        var cursor = readCursor(name, storage);
+        var segment = new Segment(name, header == null ? name.marker() : header.marker(), true, storage, reader);
+        segment.readAttributes();
+        segment.oldestMillis = segment.newestMillis;
+        segment.countMessages();
+        segment.applyCursor(cursor);
+        segment.findOldest();
+        return segment;
+    }
+
+    private void readAttributes() throws IOException {
+        var attributes = storage.attributes(name.file());
+        if (attributes == null) {
+            newestMillis = storage.modifiedMillis(name.cursorFile());
+        } else {
+            bytes = (int) Math.min(attributes.bytes(), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
+            newestMillis = attributes.modifiedMillis();
+        }
+    }
+
+    /// Empty if it cannot be read, which must not hold the segment back.
+    private static ByteBuffer readCursor(SegmentName name, SpoolStorage storage) {
+        try {
+            return storage.read(name.cursorFile(), 0, CURSOR_BYTES);
+        } catch (IOException _) {
+            return ByteBuffer.allocate(0);
+        }
+    }
+
+    private void countMessages() throws IOException {
+        int length = SegmentFormat.TRAILER_BYTES;
+        messages = bytes <= START.offset ? 0 : SegmentFormat.readTrailer(bytesAt(bytes - length, length), marker);
+        if (messages < 0) {
+            while (hasUnread()) {
+                read = peek().end;
+            }
+            messages = read.messages;
+            rewind();
+        }
+    }
+
+    /// Without an intact cursor everything is replayed, and counts as possibly duplicated.
+    private void applyCursor(ByteBuffer cursor) {
+        sentOffset = bytes;
+        if (SegmentFormat.endsWithChecksum(cursor, 0, CURSOR_BYTES)) {
+            confirmed = new Position(cursor.getInt(), cursor.getInt());
+            sentOffset = cursor.getInt();
+            int written = cursor.getInt();
+            if (written > messages) {
+                // The file was cut. One missing byte stands for the rest, so that the replay counts the loss.
+                messages = written;
+                bytes = Math.max(bytes, confirmed.offset) + (written > confirmed.messages ? 1 : 0);
+            }
+            deliveredMessages = confirmed.messages;
+            // Its process may have been killed before the sync.
+            cursorChanged = true;
+        }
+        savedSentOffset = sentOffset;
+    }
+
+    void saveCursor() {
+        if (unwritten != null) {
+            return;
+        }
+        var cursor = ByteBuffer.allocate(CURSOR_BYTES);
+        cursor.putInt(confirmed.offset)
+                .putInt(confirmed.messages)
+                .putInt(sentOffset)
+                .putInt(messages);
+        cursor.putInt(SegmentFormat.checksum(cursor, 0, cursor.position()));
+        cursorChanged = true;
+        try {
+            storage.write(name.cursorFile(), 0, cursor.flip());
+            savedSentOffset = sentOffset;
+        } catch (IOException _) {
+            // The cursor only spares duplicates, and a full disk must not stop the replay that frees it.
+            cursorWriteFailed = true;
+            if (sentOffset > savedSentOffset) {
+                // The old one would say of sent records that no Director has got them.
+                storage.tryDelete(name.cursorFile());
+            }
+        }
+    }
+
+    /// Repeats a failed write of the cursor, and adds to `paths` what has to be synced for the cursor.
+    void prepareCursorSync(Set<Path> paths) {
+        if (cursorWriteFailed) {
+            cursorWriteFailed = false;
+            saveCursor();
+            paths.add(name.folder());
+        }
+        if (cursorChanged) {
+            cursorChanged = false;
+            paths.add(name.cursorFile());
+        }
+    }
+
+    void findOldest() throws IOException {
+        var next = SegmentFormat.readHeader(bytesAt(confirmed.offset, SegmentFormat.HEADER_BYTES), 0, marker);
+        oldestMillis = next == null ? oldestMillis : next.arrivalMillis();
+    }
+
+    int unconfirmedMessages() {
+        return messages - confirmed.messages;
+    }
+
+    boolean isConfirmed() {
+        return confirmed.offset >= bytes;
+    }
+
+    Position end() {
+        return new Position(bytes, messages);
+    }
+
+    /// False while some of it is only in memory or in the kernel's cache, and has to be written again.
+    boolean isWritten() {
+        return unwritten == null && unsyncedTail == null;
+    }
+
+    boolean isSynced() {
+        return synced.offset >= bytes;
+    }
+
+    int unsyncedMessages() {
+        return messages - Math.max(synced.messages, confirmed.messages);
+    }
+
+    void onSynced(Position end) {
+        synced = end;
+        if (unsyncedTail != null) {
+            unsyncedTail = null;
+            storage.tryDelete(name.unsyncedFile());
+        }
+    }
+
+    void onSyncFailed() {
+        if (unsyncedTail == null && !isConfirmed()) {
+            unsyncedTail = UnsyncedTail.create(storage, name, synced.offset);
+        }
+    }
+
+    boolean hasUnread() {
+        return read.offset < bytes;
+    }
+
+    /// The next records. Of those that are confirmed it has only the templates, which later ones may need.
+    Part peek() throws IOException {
+        var in = bytesAt(read.offset, READ_BYTES);
+        var first = SegmentFormat.readHeader(in, 0, marker);
+        int wanted = first == null ? READ_BYTES : Math.max(READ_BYTES, first.bytes());
+        in = wanted > READ_BYTES ? bytesAt(read.offset, wanted) : in;
+        return parse(in, in.limit() < wanted || read.offset + wanted >= bytes);
+    }
+
+    private Part parse(ByteBuffer in, boolean isLast) {
+        var batches = new ArrayList<SpoolBatch>();
+        int passed = read.messages;
+        int intact = 0;
+        int start = 0;
+        int recordEnd = 0;
+        while (start + SegmentFormat.HEADER_BYTES <= in.limit()) {
+            var header = SegmentFormat.readHeader(in, start, marker);
+            if (header == null) {
+                start++;
+                continue;
+            }
+            if (!isLast && start + header.bytes() > in.limit()) {
+                break;
+            }
+            var batch = SegmentFormat.readBody(in, start, header, read.offset + start < sentOffset);
+            if (batch != null && (read.offset + start >= confirmed.offset || batch.messages() == 0)) {
+                batches.add(batch);
+                intact += batch.messages();
+            }
+            passed = header.earlierMessages() + header.messages();
+            start += header.bytes();
+            recordEnd = start;
+        }
+        // While the messages are being counted, a tail without a header stands for one.
+        int total = messages >= 0 ? messages : passed + (recordEnd < in.limit() ? 1 : 0);
+        var end = isLast ? new Position(bytes, total) : new Position(read.offset + start, passed);
+        return new Part(batches, end, Math.max(0, end.messages - Math.max(read.messages, confirmed.messages) - intact));
+    }
+
+    void advancePast(Part part) {
+        read = part.end;
+        sentOffset = Math.max(sentOffset, read.offset);
+    }
+
+    /// Returns how many more messages are confirmed now.
+    int confirm(Position end) {
+        int before = confirmed.messages;
+        confirmed = new Position(Math.max(confirmed.offset, end.offset), Math.max(before, end.messages));
+        deliveredMessages = Math.max(deliveredMessages, confirmed.messages);
+        return confirmed.messages - before;
+    }
+
+    void rewind() {
+        read = START;
+        deliveredMessages = confirmed.messages;
+    }
+
+    void delete() throws IOException {
+        if (unwritten == null) {
+            storage.delete(name.unsyncedFile());
+            storage.delete(name.file());
+            storage.delete(name.cursorFile());
+        }
+    }
+
+    private ByteBuffer bytesAt(int offset, int lengthMax) throws IOException {
+        int length = Math.clamp((long) bytes - offset, 0, lengthMax);
+        if (unwritten != null) {
+            return unwritten.slice(offset, length);
+        }
+        return unsyncedTail == null
+                ? reader.read(name.file(), offset, length)
+                : unsyncedTail.read(reader, offset, length);
+    }
+}

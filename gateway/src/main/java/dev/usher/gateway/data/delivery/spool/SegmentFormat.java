@@ -1,0 +1,144 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// Format 1 of a segment, which `docs/develop/spool-format.md` describes. Every later release must read it.
+///
+/// Each record begins with the segment's random marker, so a reader finds the next one after damage, and no Device
+/// can send bytes that pass for a record. Header and trailer both count the segment's messages, so a loss is counted
+/// exactly, and a start reads only the ends of a file. *Stateless.*
+final class SegmentFormat {
+    static final int VERSION = 1;
+    static final int FILE_HEADER_BYTES = 24;
+    static final int HEADER_BYTES = 36;
+    static final int TRAILER_BYTES = 8;
+    static final int RECORD_BYTES_MAX = 2 << 20;
+
+    /// `USHSPOOL` in ASCII.
+    private static final long MAGIC = 0x55534853504f4f4cL;
+    private static final int FIXED_BODY_BYTES = 42;
+    private static final int SENT_BEFORE = 1;
+
+    /// By their codes.
+    private static final List<Kind> KINDS = List.of(Kind.LINES, Kind.OCTET_COUNTED, Kind.DATAGRAMS, Kind.TEMPLATES);
+
+    record FileHeader(int version, long marker) {}
+
+    /// @param bytes the length of the whole record
+    /// @param earlierMessages how many messages the segment has before this record
+    record RecordHeader(int bytes, int earlierMessages, int messages, long arrivalMillis, int bodyChecksum) {}
+
+    private SegmentFormat() {}
+
+    static void writeFileHeader(ByteBuffer out, long marker) {
+        int start = out.position();
+        out.putLong(MAGIC).putInt(VERSION).putLong(marker);
+        out.putInt(checksum(out, start, out.position()));
+    }
+
+    /// Null if it is damaged.
+    static @Nullable FileHeader readFileHeader(ByteBuffer in) {
+        return endsWithChecksum(in, 0, FILE_HEADER_BYTES) && in.getLong(0) == MAGIC
+                ? new FileHeader(in.getInt(8), in.getLong(12))
+                : null;
+    }
+
+    static int recordBytes(SpoolBatch batch) {
+        int texts = batch.origin().serverName().length()
+                + batch.origin().proxyTlvs().length();
+        return HEADER_BYTES + FIXED_BODY_BYTES + texts + batch.payload().limit() + TRAILER_BYTES;
+    }
+
+    static void writeRecord(ByteBuffer out, long marker, int earlierMessages, SpoolBatch batch) {
+        int start = out.position();
+        var origin = batch.origin();
+        out.position(start + HEADER_BYTES);
+        out.put((byte) KINDS.indexOf(batch.kind())).put((byte) (batch.sentBefore() ? SENT_BEFORE : 0));
+        writeAddress(out, origin.source(), origin.sourcePort());
+        writeAddress(out, origin.destination(), origin.destinationPort());
+        writeText(out, origin.serverName());
+        writeText(out, origin.proxyTlvs());
+        int end = out.put(batch.payload().duplicate()).position();
+
+        out.position(start).putLong(marker).putInt(end + TRAILER_BYTES - start);
+        out.putInt(earlierMessages).putInt(batch.messages()).putLong(batch.arrivalMillis());
+        out.putInt(checksum(out, start + HEADER_BYTES, end));
+        out.putInt(checksum(out, start, out.position()));
+
+        int total = earlierMessages + batch.messages();
+        out.position(end).putInt(total).putInt(total ^ (int) marker);
+    }
+
+    /// Null unless an intact header stands at `start`.
+    static @Nullable RecordHeader readHeader(ByteBuffer in, int start, long marker) {
+        if (start + HEADER_BYTES > in.limit()
+                || in.getLong(start) != marker
+                || !endsWithChecksum(in, start, HEADER_BYTES)) {
+            return null;
+        }
+        int bytes = in.getInt(start + 8);
+        return bytes < HEADER_BYTES + FIXED_BODY_BYTES + TRAILER_BYTES || bytes > RECORD_BYTES_MAX
+                ? null
+                : new RecordHeader(
+                        bytes,
+                        in.getInt(start + 12),
+                        in.getInt(start + 16),
+                        in.getLong(start + 20),
+                        in.getInt(start + 28));
+    }
+
+    /// Null if the record at `start` is cut or damaged.
+    static @Nullable SpoolBatch readBody(ByteBuffer in, int start, RecordHeader header, boolean sentBefore) {
+        int from = start + HEADER_BYTES;
+        int end = start + header.bytes - TRAILER_BYTES;
+        if (end > in.limit() || checksum(in, from, end) != header.bodyChecksum) {
+            return null;
+        }
+        var body = in.slice(from, end - from);
+        var kind = KINDS.get(body.get());
+        boolean sent = (body.get() & SENT_BEFORE) != 0 || sentBefore;
+        var origin = new SpoolOrigin(
+                readAddress(body), body.getChar(), readAddress(body), body.getChar(), readText(body), readText(body));
+        return new SpoolBatch(origin, kind, header.arrivalMillis, sent, header.messages, body.slice());
+    }
+
+    /// The messages of a segment that ends with these bytes; negative if they are no trailer.
+    static int readTrailer(ByteBuffer in, long marker) {
+        return in.limit() == TRAILER_BYTES && (in.getInt(0) ^ in.getInt(4)) == (int) marker ? in.getInt(0) : -1;
+    }
+
+    static boolean endsWithChecksum(ByteBuffer in, int start, int length) {
+        int end = start + length - Integer.BYTES;
+        return start + length <= in.limit() && in.getInt(end) == checksum(in, start, end);
+    }
+
+    static int checksum(ByteBuffer in, int start, int end) {
+        var crc = new CRC32C();
+        crc.update(in.slice(start, end - start));
+        return (int) crc.getValue();
+    }
+
+    private static void writeAddress(ByteBuffer out, IpAddress address, int port) {
+        out.putLong(address.high()).putLong(address.low()).putChar((char) port);
+    }
+
+    private static IpAddress readAddress(ByteBuffer in) {
+        return new IpAddress(in.getLong(), in.getLong());
+    }
+
+    private static void writeText(ByteBuffer out, String text) {
+        out.putChar((char) text.length()).put(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String readText(ByteBuffer in) {
+        var bytes = new byte[in.getChar()];
+        in.get(bytes);
+        return bytes.length == 0 ? "" : new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+}

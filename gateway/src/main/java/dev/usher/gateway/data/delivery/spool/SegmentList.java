@@ -1,0 +1,147 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The segments of one queue that this process owns, in their order. *Confined to the spool's thread.*
+final class SegmentList {
+    /// For so many seconds a segment that cannot be opened holds later ones back.
+    private static final int HOLD_SECONDS_MAX = 300;
+
+    final SegmentWriter writer;
+
+    /// The first segment that another process owns, or that cannot be opened yet. Those after it wait, for the order.
+    @Nullable
+    Path firstAwaited;
+
+    private final NavigableMap<Path, Segment> segments = new TreeMap<>();
+    private final SpoolDisk disk;
+
+    /// For each segment that could not be opened or read the last time, the second of its first failure.
+    private final Map<SegmentName, Long> failingSince = new HashMap<>();
+
+    SegmentList(SpoolDisk disk, String queue) {
+        this.disk = disk;
+        this.writer = new SegmentWriter(disk, queue, segments);
+    }
+
+    Collection<Segment> all() {
+        return segments.values();
+    }
+
+    /// To be called for the last segment first.
+    void adopt(SegmentName name) throws IOException {
+        if (segments.containsKey(name.file())) {
+            return;
+        }
+        var segment = open(name);
+        if (segment.isConfirmed()) {
+            delete(segment);
+            return;
+        }
+        segments.put(name.file(), segment);
+        // Its process may have been killed before it synced them.
+        disk.unsyncedFolders.addAll(List.of(name.folder(), disk.folder));
+        segment.unsyncedTail = UnsyncedTail.find(disk.storage, name);
+        if (segment.unsyncedTail != null && disk.writeFault == null) {
+            disk.onWriteFailed(name.file(), new IOException("an earlier process could not sync " + name.file()));
+        }
+        disk.usedBytes.addAndGet(segment.bytes);
+        disk.adopted += segment.unconfirmedMessages();
+        writer.endSegment();
+    }
+
+    private Segment open(SegmentName name) throws IOException {
+        try {
+            var segment = Segment.open(name, disk.storage, disk.reader);
+            failingSince.remove(name);
+            return segment;
+        } catch (IOException failure) {
+            if (!(failure instanceof Segment.NewerFormatException) && holdsLaterOnesBack(name)) {
+                firstAwaited = name.file();
+            }
+            throw failure;
+        }
+    }
+
+    /// The order is not worth new messages, which a full spool would lose.
+    private boolean holdsLaterOnesBack(SegmentName failed) {
+        if (disk.usedBytes.get() >= disk.sizeBytes) {
+            failingSince.put(failed, disk.seconds - HOLD_SECONDS_MAX);
+        }
+        return disk.seconds - failingSince.computeIfAbsent(failed, _ -> disk.seconds) < HOLD_SECONDS_MAX;
+    }
+
+    /// Null if there is nothing to read now.
+    ///
+    /// @param consume false to get the same batches again with the next read, unless there are none
+    @Nullable
+    SpoolChunk read(boolean consume) {
+        for (var segment : (firstAwaited == null ? segments : segments.headMap(firstAwaited)).values()) {
+            if (!segment.hasUnread()) {
+                continue;
+            }
+            try {
+                return read(segment, consume);
+            } catch (IOException failure) {
+                // Damage is skipped within seconds, so only a file that cannot be opened is passed over.
+                if (SpoolFiles.isDamage(failure) || holdsLaterOnesBack(segment.name)) {
+                    return null;
+                }
+            }
+        }
+        return null;
+    }
+
+    private SpoolChunk read(Segment segment, boolean consume) throws IOException {
+        var part = segment.peek();
+        failingSince.remove(segment.name);
+        if (consume || part.batches().isEmpty()) {
+            segment.advancePast(part);
+            segment.saveCursor();
+        }
+        return new SpoolChunk(part.batches(), new SpoolChunk.Receipt(segment, part));
+    }
+
+    void confirm(List<SpoolChunk.Receipt> receipts) {
+        var changed = new LinkedHashSet<Segment>();
+        for (var receipt : receipts) {
+            var segment = receipt.segment;
+            int messages = segment.confirm(receipt.end);
+            disk.written += segment.unwritten == null ? 0 : messages;
+            disk.replayed += messages - receipt.damagedMessages;
+            disk.damaged += receipt.damagedMessages;
+            if (receipt.damagedMessages > 0) {
+                disk.reportLoss(receipt.damagedMessages, segment.name.file().getFileName() + " is damaged");
+            }
+            changed.add(segment);
+        }
+        changed.forEach(segment -> disk.runNow(() -> saveOrDelete(segment)));
+    }
+
+    private void saveOrDelete(Segment segment) throws IOException {
+        segment.saveCursor();
+        if (!segment.isConfirmed()) {
+            segment.findOldest();
+            return;
+        }
+        writer.onDeleted(segment);
+        // One that cannot be deleted stays listed, or it would be adopted again.
+        delete(segment);
+        segments.remove(segment.name.file());
+        disk.usedBytes.addAndGet(-segment.bytes);
+    }
+
+    private void delete(Segment segment) throws IOException {
+        segment.delete();
+        disk.unsyncedProgress.add(segment.name.folder());
+    }
+}

@@ -1,0 +1,264 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The spool of one listener: a queue for each target, so that one which is away holds up no other. It outlasts
+/// reloads, and adopts the segments of processes that have ended. *Thread-safe:* one thread does all disk access.
+public final class Spool {
+    private static final System.Logger LOG = System.getLogger(Spool.class.getName());
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SOCKETS_POLL = Duration.ofMillis(2);
+    private static final int SOCKETS_POLLS_MAX = 5000;
+
+    public final SpoolFolder folder;
+    public final ConnectionOrder connections = new ConnectionOrder();
+    private final SpoolDisk disk;
+
+    /// At most one for each target that the listener has had.
+    private final Map<String, SpoolQueue> queues = new ConcurrentHashMap<>();
+
+    private final SpoolSync sync;
+    private volatile @Nullable ForeignSpoolException refusal;
+    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
+    private long foreignBytes;
+    /// The counts that the ledger knows.
+    private Counts reported = counts;
+    private @Nullable ListenerCounts ledger;
+
+    private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
+
+    /// Blocks until it knows its backlog. A failure of the disk shows in its status.
+    ///
+    /// @param random must be unpredictable
+    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random) {
+        this(folder, environment(SpoolStorage.FILES, folder, gateway, random), sizeBytes);
+        startChecks();
+    }
+
+    /// Checks and syncs only in [#refresh], until [#startChecks].
+    Spool(SpoolFolder folder, SpoolEnvironment environment, long sizeBytes) {
+        this.folder = folder;
+        this.disk = new SpoolDisk(folder.path(), environment, this::publish);
+        this.sync = new SpoolSync(disk, queues.values());
+        resize(sizeBytes);
+        disk.run(() -> checkAnd(() -> {})).join();
+    }
+
+    /// With real locks and threads.
+    static SpoolEnvironment environment(
+            SpoolStorage storage, SpoolFolder folder, SpoolOwner gateway, RandomGenerator random) {
+        var lockFile = new PosixLockFile(folder.path(), gateway);
+        return new SpoolEnvironment(storage, lockFile, new PlatformSpoolThreads(), random, LOG);
+    }
+
+    void startChecks() {
+        disk.thread.every(PERIOD, () -> disk.runNow(() -> checkAnd(sync::start)));
+    }
+
+    /// Null unless it belongs to another gateway; then it neither writes nor replays.
+    @Nullable
+    ForeignSpoolException refusal() {
+        return refusal;
+    }
+
+    /// Keeps the ledger of its listener up to date, which must be the same one with each call.
+    public void reportTo(ListenerCounts listenerLedger) {
+        disk.execute(() -> ledger = listenerLedger);
+    }
+
+    public void resize(long sizeBytes) {
+        disk.sizeBytes = sizeBytes;
+    }
+
+    /// @param name that of its folder
+    public SpoolQueue queue(String name) {
+        return queues.computeIfAbsent(name, _ -> new SpoolQueue(disk, name));
+    }
+
+    public Collection<SpoolQueue> queues() {
+        return queues.values();
+    }
+
+    public SpoolStatus status(boolean orphaned) {
+        var now = counts;
+        long appended =
+                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum();
+        return new SpoolStatus(
+                folder.listener(),
+                folder.protocol(),
+                folder.path().toString(),
+                orphaned,
+                disk.sizeBytes,
+                disk.usedBytes.get(),
+                now.adopted + now.written - now.replayed - now.damaged,
+                appended - now.written - now.abandoned,
+                now.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(now.oldestMillis),
+                now.adopted,
+                now.written,
+                now.replayed,
+                now.damaged,
+                now.abandoned + disk.refused.get(),
+                disk.fault());
+    }
+
+    /// Whether an earlier process that still runs has messages here.
+    public boolean awaitsPredecessor() {
+        return queues().stream().anyMatch(queue -> queue.messagesAhead(null) == Long.MAX_VALUE);
+    }
+
+    /// Runs `read` once no other process reads the listener's UDP sockets, or after ten seconds. If two read at once,
+    /// the datagrams of a Device would alternate between their segments.
+    public void whenSocketsAreFree(Runnable read) {
+        disk.execute(() -> pollSockets(read, SOCKETS_POLLS_MAX));
+    }
+
+    private void pollSockets(Runnable read, int polls) throws IOException {
+        boolean waits = false;
+        try {
+            waits = polls > 0 && !disk.locks.tryOwnSockets();
+            if (!waits && disk.locks.isOpen()) {
+                // New datagrams must not overtake those that the other process has written since the last check.
+                disk.runNow(this::adoptSegments);
+            }
+        } finally {
+            if (waits) {
+                disk.thread.after(SOCKETS_POLL, () -> disk.runNow(() -> pollSockets(read, polls - 1)));
+            } else {
+                read.run();
+            }
+        }
+    }
+
+    /// First writes what waits, so that the next reader of the sockets finds it.
+    public void releaseSockets() {
+        disk.execute(() -> queues().forEach(SpoolQueue::write));
+        disk.execute(disk.locks::releaseSockets);
+    }
+
+    /// Writes what waits, and leaves the segments to the next process. Blocks.
+    public void close() {
+        if (disk.thread.isShutdown()) {
+            return;
+        }
+        boolean inTime = disk.run(this::writeAndUnlock)
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        if (!inTime) {
+            warn("its newest messages may be lost: the disk has not answered for " + CLOSE_TIMEOUT.toSeconds() + " s");
+        }
+        disk.thread.shutdown();
+    }
+
+    private void writeAndUnlock() throws IOException {
+        if (disk.locks.isOpen()) {
+            queues().forEach(SpoolQueue::write);
+            sync.syncNow();
+            if (disk.writeFault != null) {
+                sync.syncNow();
+            }
+        }
+        disk.abandoned =
+                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum() - disk.written;
+        disk.reportLoss(disk.abandoned, "they could not be written before the shutdown");
+        long unsynced = sync.unsyncedMessages();
+        if (unsynced > 0) {
+            warn(unsynced + " messages may be lost: they could not be synced before the shutdown; the next process"
+                    + " writes them again, and counts those that it cannot read");
+        }
+        disk.closed = true;
+        disk.locks.close();
+    }
+
+    private void warn(String text) {
+        disk.log.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder.path(), text);
+    }
+
+    /// Does now what is otherwise done once a second, and waits for it.
+    void refresh() {
+        disk.run(() -> checkAnd(sync::syncNow)).join();
+    }
+
+    private void checkAnd(Runnable syncStep) throws IOException {
+        disk.seconds++;
+        disk.reader.onSecond();
+        try {
+            disk.locks.open();
+            refusal = null;
+        } catch (IOException failure) {
+            refusal = failure instanceof ForeignSpoolException foreign ? foreign : null;
+            // A refusal at the start is the caller's to report.
+            disk.writeFault = refusal != null && disk.seconds == 1 ? refusal.getMessage() : disk.report(failure);
+            return;
+        }
+        queues().forEach(SpoolQueue::write);
+        try {
+            adoptSegments();
+        } finally {
+            syncStep.run();
+        }
+    }
+
+    private void adoptSegments() throws IOException {
+        var names = disk.storage.segments(folder.path());
+        boolean gained = false;
+        for (var name : names) {
+            gained |= !disk.locks.owns(name) && disk.locks.tryOwn(name);
+        }
+        // Their process may have written more just before it ended.
+        adopt(gained ? disk.storage.segments(folder.path()) : names);
+    }
+
+    private void adopt(List<SegmentName> names) {
+        queues().forEach(queue -> queue.segments.firstAwaited = null);
+        long bytes = 0;
+        IOException failure = null;
+        for (var name : names.reversed()) {
+            var segments = queue(name.queue()).segments;
+            try {
+                if (disk.locks.owns(name) && disk.locks.tryOwn(name)) {
+                    segments.adopt(name);
+                    continue;
+                }
+                segments.firstAwaited = disk.locks.isOfSuccessor(name) ? null : name.file();
+            } catch (IOException unreadable) {
+                failure = unreadable;
+            }
+            bytes += disk.storage.length(name.file());
+        }
+        disk.otherFault = failure == null ? null : disk.report(failure);
+        disk.usedBytes.addAndGet(bytes - foreignBytes);
+        foreignBytes = bytes;
+    }
+
+    private void publish() {
+        long oldest = Long.MAX_VALUE;
+        for (var queue : queues()) {
+            oldest = Math.min(oldest, queue.publish());
+        }
+        var now = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
+        if (ledger != null) {
+            ledger.onSpoolChanged(
+                    now.adopted - reported.adopted,
+                    now.written - reported.written,
+                    now.replayed - reported.replayed,
+                    now.damaged - reported.damaged,
+                    now.abandoned - reported.abandoned);
+            reported = now;
+        }
+        counts = now;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.nio.ByteBuffer;
+
+/// Messages of one origin that are stored together, under one checksum.
+///
+/// @param arrivalMillis when the first of them arrived, since the epoch
+/// @param sentBefore whether a Director may have got them already
+/// @param messages 0 for templates
+/// @param payload from index 0 to its limit
+public record SpoolBatch(
+        SpoolOrigin origin, Kind kind, long arrivalMillis, boolean sentBefore, int messages, ByteBuffer payload) {
+
+    /// How the payload is divided.
+    public enum Kind {
+        /// A line feed ends each message.
+        LINES,
+        /// Each message follows its length in digits and a space.
+        OCTET_COUNTED,
+        /// Each datagram follows its length in two bytes.
+        DATAGRAMS,
+        /// As [#DATAGRAMS], made by the gateway: the flow templates that later batches need.
+        TEMPLATES
+    }
+
+    /// Gets the place of a message in the payload, without its framing.
+    public interface MessageVisitor {
+        void visit(int start, int length);
+    }
+
+    public void forEachMessage(MessageVisitor visitor) {
+        int start = 0;
+        while (start < payload.limit()) {
+            int length = 0;
+            switch (kind) {
+                case LINES -> {
+                    while (payload.get(start + length) != '\n') {
+                        length++;
+                    }
+                }
+                case OCTET_COUNTED -> {
+                    while (payload.get(start) != ' ') {
+                        length = 10 * length + payload.get(start++) - '0';
+                    }
+                    start++;
+                }
+                case DATAGRAMS, TEMPLATES -> {
+                    length = payload.getChar(start);
+                    start += Character.BYTES;
+                }
+            }
+            visitor.visit(start, length);
+            start += kind == Kind.LINES ? length + 1 : length;
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.util.List;
+
+/// What one read of a queue brought. Receipts must go back to the queue in the order of the reads.
+public record SpoolChunk(List<SpoolBatch> batches, Receipt receipt) {
+
+    /// Names the end of a chunk without holding its messages. *Immutable.*
+    public static final class Receipt {
+        final Segment segment;
+        final Segment.Position end;
+        final int damagedMessages;
+
+        Receipt(Segment segment, Segment.Part part) {
+            this.segment = segment;
+            this.end = part.end();
+            this.damagedMessages = part.damagedMessages();
+        }
+    }
+}

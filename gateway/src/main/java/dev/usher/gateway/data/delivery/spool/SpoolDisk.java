@@ -1,0 +1,195 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What the queues of one spool share: the thread, the limits and the counts. *Confined to that thread,* except the
+/// volatile and atomic fields and [#run].
+final class SpoolDisk {
+    /// What may wait for the thread. More stays in the queues of connections and sessions.
+    static final int PENDING_BYTES_MAX = 8 << 20;
+
+    /// How far a shutdown may exceed the size, so as not to lose what was accepted.
+    private static final long RESERVE_BYTES = 256 << 20;
+
+    private static final int LOGGED_FAULTS_MAX = 4096;
+
+    final Path folder;
+    final SpoolLocks locks;
+    final SpoolStorage storage;
+    final DamageSkippingReader reader;
+    final SpoolThreads thread;
+    final System.Logger log;
+    final AtomicLong pendingBytes = new AtomicLong();
+    final AtomicLong usedBytes = new AtomicLong();
+
+    /// Messages that were never appended, for lack of room.
+    final AtomicLong refused = new AtomicLong();
+
+    final Set<Path> unsyncedFolders = new HashSet<>();
+
+    /// Cursors, files that were cut, and folders with deletions. Their syncs only spare duplicates after a power
+    /// failure, so one that fails is repeated and is no fault.
+    final Set<Path> unsyncedProgress = new HashSet<>();
+
+    volatile long sizeBytes;
+
+    /// Why nothing can be written; null if it can.
+    volatile @Nullable String writeFault;
+
+    /// Where the last write or sync failed, and so where the next one has to succeed.
+    Path faultyFolder;
+
+    /// Whether to find out if the disk takes writes, although none has failed.
+    boolean probeWanted;
+
+    /// How often the folder was checked, which is done once a second.
+    long seconds;
+
+    /// Any other failure, until the next look at the folder.
+    volatile @Nullable String otherFault;
+
+    /// Whether the segments are left to the next process, so that no task may touch them.
+    boolean closed;
+
+    long adopted;
+    long written;
+    long replayed;
+    long damaged;
+
+    /// Messages that were appended, and could not be written before the end.
+    long abandoned;
+
+    private final Runnable afterTask;
+    private @Nullable ByteBuffer buffer;
+    private boolean loggedFull;
+    private final Set<String> loggedFaults = new HashSet<>();
+
+    interface Task {
+        void run() throws IOException;
+    }
+
+    SpoolDisk(Path folder, SpoolEnvironment environment, Runnable afterTask) {
+        this.folder = folder;
+        this.faultyFolder = folder;
+        this.locks = new SpoolLocks(folder, environment);
+        this.storage = environment.storage();
+        this.reader = new DamageSkippingReader(this);
+
+        this.afterTask = afterTask;
+        this.thread = environment.threads();
+        this.log = environment.log();
+    }
+
+    /// Runs `task` on the thread; the result completes even if it fails.
+    CompletableFuture<Void> run(Task task) {
+        return thread.submit(() -> runNow(task));
+    }
+
+    void execute(Task task) {
+        thread.execute(() -> runNow(task));
+    }
+
+    void runNow(Task task) {
+        if (closed) {
+            return;
+        }
+        try {
+            task.run();
+        } catch (IOException failure) {
+            otherFault = report(failure);
+        } catch (RuntimeException | OutOfMemoryError bug) {
+            log.log(System.Logger.Level.ERROR, "spool " + folder + ": internal error", bug);
+        }
+        warnIfFull();
+        afterTask.run();
+    }
+
+    /// Once, and again after half of it has been free.
+    private void warnIfFull() {
+        long used = usedBytes.get();
+        if (!loggedFull && used > 0 && used >= sizeBytes) {
+            loggedFull = true;
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "spool {0}: full, so TCP waits, and datagrams are dropped once limits.queue_size is full too",
+                    folder);
+        } else if (loggedFull && used < sizeBytes / 2) {
+            loggedFull = false;
+            log.log(System.Logger.Level.INFO, "spool {0}: half of it is free again", folder);
+        }
+    }
+
+    boolean hasRoom(boolean closing) {
+        long pending = pendingBytes.get();
+        return writeFault == null
+                && pending < PENDING_BYTES_MAX
+                && usedBytes.get() + pending < sizeBytes + (closing ? RESERVE_BYTES : 0);
+    }
+
+    /// Small enough to free space soon, and large enough for a start to open few files.
+    long segmentBytes() {
+        return Math.min(sizeBytes / 16, Math.clamp(sizeBytes / 1024, 32 << 20, 256 << 20));
+    }
+
+    /// Has room for `bytes`, and is valid until the next call.
+    ByteBuffer emptyBuffer(int bytes) {
+        if (buffer == null || buffer.capacity() < bytes) {
+            buffer = ByteBuffer.allocate(bytes + bytes / 2);
+        }
+        return buffer.clear();
+    }
+
+    /// Only [SpoolSync] ends the fault.
+    void onWriteFailed(Path path, IOException failure) {
+        faultyFolder = storage.isFolder(path) ? path : Objects.requireNonNull(path.getParent());
+        writeFault = report(failure);
+    }
+
+    void onRepaired() {
+        writeFault = null;
+        loggedFaults.clear();
+        log.log(System.Logger.Level.INFO, "spool {0}: the disk takes writes again", folder);
+    }
+
+    /// Null if there is none.
+    @Nullable
+    String fault() {
+        return Stream.of(writeFault, otherFault, reader.fault)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Logs a failure unless it was logged lately, and returns its description.
+    String report(IOException failure) {
+        var fault = SpoolFiles.describe(failure);
+        if (loggedFaults.size() >= LOGGED_FAULTS_MAX) {
+            loggedFaults.clear();
+        }
+        if (loggedFaults.add(fault)) {
+            log.log(System.Logger.Level.WARNING, "spool {0}: {1}", folder, fault);
+        }
+        return fault;
+    }
+
+    void reportLoss(long messages, String reason) {
+        if (messages > 0) {
+
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "spool {0}: {1} messages are lost: {2}",
+                    folder,
+                    Long.toString(messages),
+                    reason);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.util.random.RandomGenerator;
+
+/// All that a running spool takes from the operating system, so that a simulation can replace it.
+///
+/// @param random must be unpredictable
+record SpoolEnvironment(
+        SpoolStorage storage,
+        SpoolLockFile lockFile,
+        SpoolThreads threads,
+        RandomGenerator random,
+        System.Logger log) {}

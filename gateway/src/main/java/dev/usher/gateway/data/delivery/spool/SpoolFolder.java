@@ -1,0 +1,120 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.SpoolStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/// The folder of one listener's spool. It can be read whether or not a gateway uses it: nothing is locked or changed.
+///
+/// @param protocol `tcp` or `udp`
+public record SpoolFolder(Path path, ListenerName listener, String protocol) {
+    private static final Pattern NAME = Pattern.compile("(" + NameSyntax.REGEX + ")\\.(tcp|udp)");
+    private static final String LINK = ".link";
+
+    /// Where `listener` has its spool, or would have it.
+    public static SpoolFolder of(Path dataDir, ListenerSettings listener) {
+        var settings = listener.protocol().spool();
+        var parent = settings == null || settings.dir() == null ? root(dataDir) : settings.dir();
+        var protocol = listener.protocol() instanceof UdpListenerSettings ? "udp" : "tcp";
+        var path = parent.resolve(listener.name() + "." + protocol)
+                .toAbsolutePath()
+                .normalize();
+        return new SpoolFolder(path, listener.name(), protocol);
+    }
+
+    /// All spools that a gateway with this `data_dir` has had, wherever they are.
+    public static List<SpoolFolder> findAll(Path dataDir) throws IOException {
+        var found = new ArrayList<SpoolFolder>();
+        for (var entry : SpoolFiles.list(root(dataDir))) {
+            boolean isLink = entry.toString().endsWith(LINK) && Files.isSymbolicLink(entry);
+            var path = isLink ? Files.readSymbolicLink(entry) : entry;
+            var name = NAME.matcher(String.valueOf(path.getFileName()));
+            if (name.matches() && Files.isDirectory(path)) {
+                found.add(new SpoolFolder(path, new ListenerName(name.group(1)), name.group(2)));
+            }
+        }
+        return found;
+    }
+
+    private static Path root(Path dataDir) {
+        return dataDir.resolve("spool").toAbsolutePath().normalize();
+    }
+
+    /// Lets [#findAll] find a folder outside `dataDir` when the configuration no longer names it.
+    void register(Path dataDir) throws IOException {
+        var root = root(dataDir);
+        var link = root.resolve(
+                "%s.%08x%s".formatted(path.getFileName(), path.toString().hashCode(), LINK));
+        if (!root.equals(path.getParent()) && !Files.isSymbolicLink(link)) {
+            SpoolFiles.createFolder(root);
+            Files.createSymbolicLink(link, path);
+        }
+    }
+
+    /// What the files hold, all of which counts as adopted. Reads only their ends.
+    public SpoolStatus status(boolean orphaned) throws IOException {
+        long bytes = 0;
+        long messages = 0;
+        long oldest = Long.MAX_VALUE;
+        String fault = null;
+        for (var name : SpoolFiles.segments(path)) {
+            bytes += name.file().toFile().length();
+            try {
+                var segment = Segment.open(name, SpoolStorage.FILES, SpoolFiles::read);
+                // A gateway may have replayed it meanwhile.
+                if (Files.exists(name.file())) {
+                    messages += segment.unconfirmedMessages();
+                    oldest = Math.min(oldest, segment.oldestMillis);
+                }
+            } catch (IOException failure) {
+                fault = SpoolFiles.describe(failure);
+            }
+        }
+        var arrival = messages == 0 ? null : Instant.ofEpochMilli(oldest);
+        return new SpoolStatus(
+                listener,
+                protocol,
+                path.toString(),
+                orphaned,
+                0,
+                bytes,
+                messages,
+                0,
+                arrival,
+                messages,
+                0,
+                0,
+                0,
+                0,
+                fault);
+    }
+
+    /// Visits the batches that are not confirmed, queue by queue, in the order of their replay.
+    ///
+    /// @param visitor gets the name of the queue too
+    /// @return how many messages are damaged
+    public long forEachBatch(BiConsumer<String, SpoolBatch> visitor) throws IOException {
+        long damaged = 0;
+        for (var name : SpoolFiles.segments(path)) {
+            var segment = Segment.open(name, SpoolStorage.FILES, DamageSkippingReader::readAtOnce);
+            while (segment.hasUnread()) {
+                var part = segment.peek();
+                segment.advancePast(part);
+                // A gateway may have replayed it meanwhile.
+                damaged += Files.exists(name.file()) ? part.damagedMessages() : 0;
+                part.batches().forEach(batch -> visitor.accept(name.queue(), batch));
+            }
+        }
+        return damaged;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Says which process owns which segments of a spool: the one that has locked the byte of their generation in the file
+/// `lock`. The kernel releases the locks when a process ends, however it ends. *Confined to the spool's thread.*
+final class SpoolLocks {
+    /// Locked by the process that reads the listener's UDP sockets. Generations begin after it.
+    private static final long SOCKETS = 0;
+
+    /// Locked while a process checks and records the owner, so that only one of two new gateways gets the spool.
+    private static final long CLAIM = 1L << 40;
+
+    private static final int CLAIM_ATTEMPTS_MAX = 2500;
+    private static final Duration CLAIM_PAUSE = Duration.ofMillis(2);
+
+    private final Path folder;
+    private final SpoolStorage storage;
+    private final RandomGenerator random;
+    private final Map<Long, Closeable> held = new HashMap<>();
+    private final SpoolLockFile file;
+
+    /// Of new segments; 0 until one is locked.
+    private long generation;
+    private long number;
+
+    SpoolLocks(Path folder, SpoolEnvironment environment) {
+        this.folder = folder;
+        this.storage = environment.storage();
+        this.random = environment.random();
+        this.file = environment.lockFile();
+    }
+
+    /// Makes the spool this gateway's, and takes a generation, unless it has one.
+    ///
+    /// @throws SpoolOwner.ForeignSpoolException if the spool belongs to another gateway
+    void open() throws IOException {
+        if (generation > 0) {
+            lockAgainIfDeleted();
+            file.recordOwner();
+            return;
+        }
+        try (var _ = lockClaim()) {
+            file.checkOwner(!isFreeFrom(SOCKETS + 1));
+            takeGeneration();
+            file.recordOwner();
+        }
+    }
+
+    boolean isOpen() {
+        return generation > 0;
+    }
+
+    /// Null if another process holds it for seconds, as a stopped one would for ever.
+    private @Nullable Closeable lockClaim() throws IOException {
+        var lock = file.tryLock(CLAIM, 1);
+        for (int i = 0; lock == null && i < CLAIM_ATTEMPTS_MAX; i++) {
+            LockSupport.parkNanos(CLAIM_PAUSE.toNanos());
+            lock = file.tryLock(CLAIM, 1);
+        }
+        return lock;
+    }
+
+    /// It is above those of all segments and all running processes.
+    private void takeGeneration() throws IOException {
+        long next = storage.segments(folder).stream()
+                        .mapToLong(SegmentName::generation)
+                        .max()
+                        .orElse(0)
+                + 1;
+        for (long last = next + (1 << 16); next < last; next++) {
+            if (isFreeFrom(next) && tryHold(next)) {
+                generation = next;
+                return;
+            }
+        }
+        throw new IOException(folder.resolve("lock") + " is locked by another program");
+    }
+
+    /// Locks on a deleted file stop nobody, so a successor would adopt segments that still grow.
+    private void lockAgainIfDeleted() throws IOException {
+        if (file.createAgainIfDeleted()) {
+            var positions = List.copyOf(held.keySet());
+            held.clear();
+            for (long position : positions) {
+                tryHold(position);
+            }
+        }
+    }
+
+    private boolean isFreeFrom(long position) throws IOException {
+        try (var lock = file.tryLock(position, Integer.MAX_VALUE)) {
+            return lock != null;
+        }
+    }
+
+    /// Whether this process owns the segment, which it does from now on if no other one does.
+    boolean tryOwn(SegmentName segment) throws IOException {
+        if (!tryHold(segment.generation())) {
+            return false;
+        }
+        generation = Math.max(generation, segment.generation());
+        number = Math.max(number, segment.number());
+        return true;
+    }
+
+    boolean owns(SegmentName segment) {
+        return held.containsKey(segment.generation());
+    }
+
+    boolean isOfSuccessor(SegmentName segment) {
+        return segment.generation() > generation;
+    }
+
+    SegmentName nextName(String queue) {
+        return SegmentName.in(folder.resolve(queue), generation, ++number, random.nextLong());
+    }
+
+    boolean tryOwnSockets() throws IOException {
+        return tryHold(SOCKETS);
+    }
+
+    void releaseSockets() throws IOException {
+        var lock = held.remove(SOCKETS);
+        if (lock != null) {
+            lock.close();
+        }
+    }
+
+    void close() throws IOException {
+        file.close();
+    }
+
+    private boolean tryHold(long position) throws IOException {
+        var lock = held.containsKey(position) ? held.get(position) : file.tryLock(position, 1);
+        if (lock != null) {
+            held.put(position, lock);
+        }
+        return lock != null;
+    }
+}

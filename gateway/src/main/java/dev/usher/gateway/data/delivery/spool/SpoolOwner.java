@@ -1,0 +1,134 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/// The gateway to which a spool belongs, as the spool's file `owner` records it. *Immutable.*
+///
+/// No single property identifies a gateway: the name may be the default or follow the host, two gateways may share a
+/// `data_dir`, and a container may lose its own. So a successor has two of the three, as decision 0043 explains.
+///
+/// @param file its configuration
+public record SpoolOwner(String name, Path dataDir, Path file) {
+    private static final String FILE_NAME = "owner";
+    private static final int FILE_BYTES_MAX = 64 << 10;
+
+    /// Says that a spool belongs to another gateway.
+    public static final class ForeignSpoolException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ForeignSpoolException(Path spool, String owner) {
+            super("spool.dir: " + spool + " belongs to " + owner
+                    + " (expected: a spool.dir that no other gateway uses)");
+        }
+    }
+
+    /// The links in the path of `file` stay, as an update may change where they lead.
+    public SpoolOwner {
+        dataDir = dataDir.toAbsolutePath().normalize();
+        file = file.toAbsolutePath().normalize();
+    }
+
+    /// @param inUse whether another process has the spool open
+    /// @throws ForeignSpoolException if the spool belongs to another gateway
+    void checkMayUse(Path spool, boolean inUse) throws ForeignSpoolException {
+        var recorded = read(spool);
+        if (recorded != null && !(inUse ? takesOverFrom(recorded, spool) : succeeds(recorded, spool))) {
+            throw new ForeignSpoolException(spool, recorded + (inUse ? ", which is running" : ""));
+        }
+        // Release 0.2.0 records no owner.
+        if (recorded == null && inUse && !leadsTo(dataDir, spool)) {
+            throw new ForeignSpoolException(spool, "a running gateway with another data_dir");
+        }
+    }
+
+    /// Two containers may have the same paths for different folders, so an equal `dataDir` is not enough.
+    private boolean takesOverFrom(SpoolOwner earlier, Path spool) {
+        return name.equals(earlier.name) && hasDataDirOf(earlier, spool) && leadsTo(dataDir, spool);
+    }
+
+    boolean succeeds(SpoolOwner earlier, Path spool) {
+        boolean sameName = name.equals(earlier.name);
+        boolean sameFile = isSame(file, earlier.file)
+                || Objects.equals(file.getFileName(), earlier.file.getFileName()) && Files.notExists(earlier.file);
+        return hasDataDirOf(earlier, spool) ? sameName || sameFile : sameName && sameFile;
+    }
+
+    /// Also true if the folder was moved, or was copied together with the spool.
+    private boolean hasDataDirOf(SpoolOwner earlier, Path spool) {
+        return isSame(dataDir, earlier.dataDir) || leadsTo(dataDir, spool) && !leadsTo(earlier.dataDir, spool);
+    }
+
+    /// Whether the spool lies in `dataDir`, or a gateway with that folder has used it.
+    private static boolean leadsTo(Path dataDir, Path spool) {
+        try {
+            return SpoolFolder.findAll(dataDir).stream().anyMatch(found -> isSame(found.path(), spool));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// Null if the file is missing or damaged, which must keep no gateway from its messages.
+    static @Nullable SpoolOwner read(Path spool) {
+        try {
+            var text = StandardCharsets.UTF_8.decode(SpoolFiles.read(spool.resolve(FILE_NAME), 0, FILE_BYTES_MAX));
+            var fields = new Properties();
+            fields.load(new StringReader(text.toString()));
+            var name = fields.getProperty("name");
+            var dataDir = fields.getProperty("data_dir");
+            var file = fields.getProperty("file");
+            return name == null || dataDir == null || file == null
+                    ? null
+                    : new SpoolOwner(name, Path.of(dataDir), Path.of(file));
+        } catch (IOException | IllegalArgumentException _) {
+            return null;
+        }
+    }
+
+    static boolean isRecorded(Path spool) {
+        return spool.resolve(FILE_NAME).toFile().length() > 0;
+    }
+
+    /// Returns whether the file names this gateway now. A full disk must not stop the replay that frees it.
+    boolean tryRecord(Path spool) {
+        if (equals(read(spool))) {
+            return true;
+        }
+        var fields = new Properties();
+        fields.setProperty("name", name);
+        fields.setProperty("data_dir", dataDir.toString());
+        fields.setProperty("file", file.toString());
+        try (var channel = SpoolFiles.openForWriting(spool.resolve(FILE_NAME))) {
+            var text = new StringWriter();
+            fields.store(text, null);
+            var bytes = StandardCharsets.UTF_8.encode(text.toString());
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.truncate(bytes.limit());
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "gateway " + name + " of " + file + " with data_dir " + dataDir;
+    }
+}

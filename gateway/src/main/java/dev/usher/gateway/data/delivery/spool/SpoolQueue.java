@@ -1,0 +1,265 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The messages of one listener for one target, in the order in which they were appended. Any event loop appends, and
+/// one replays. *Thread-safe:* no method waits for the disk, which only the spool's thread touches.
+public final class SpoolQueue {
+    /// Batches collect for this long, or up to this size, before they are written.
+    private static final Duration WRITE_DELAY = Duration.ofMillis(20);
+    private static final int WRITE_BYTES = 512 << 10;
+
+    /// About what the objects of a pending batch take.
+    private static final int OVERHEAD_BYTES = 256;
+    private static final int SOURCE_BUCKETS = 4096;
+
+    public final String name;
+
+    /// Held by the event loop that replays.
+    public final Semaphore replayPermit = new Semaphore(1);
+
+    /// What the replay has read for each flow session, until the live session takes it. The replay limits it.
+    public final Map<Object, SpoolBatch> replayedTemplates = new ConcurrentHashMap<>();
+
+    final SegmentList segments;
+    private final SpoolDisk disk;
+
+    /// For each hash of a source, how many messages had been appended with its last one.
+    private final AtomicLongArray lastOfSource = new AtomicLongArray(SOURCE_BUCKETS);
+
+    /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
+    private final AtomicIntegerArray barriers = new AtomicIntegerArray(SOURCE_BUCKETS);
+
+    private final AtomicLong appended = new AtomicLong();
+    private final AtomicLong rewindsRequested = new AtomicLong();
+
+    /// The connections of each source that found no room, in that order. Guarded by `this`, like the next two fields.
+    private final Map<IpAddress, SequencedSet<Object>> turns = new HashMap<>();
+
+    private List<Pending> pending = new ArrayList<>();
+    private long pendingBytes;
+
+    /// How many of the appended messages were given to segments.
+    private long stored;
+
+    private long rewindsDone;
+
+    private volatile Backlog backlog = new Backlog(0, 0, false, 0, 0);
+
+    private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release) {}
+
+    /// @param delivered how many of the appended messages can no longer be overtaken
+    /// @param adopted undelivered messages of earlier processes, whose sources are not known
+    /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
+    private record Backlog(long delivered, long adopted, boolean blocked, long spanMillis, long rewinds) {}
+
+    SpoolQueue(SpoolDisk disk, String name) {
+        this.disk = disk;
+        this.name = name;
+        this.segments = new SegmentList(disk, name);
+    }
+
+    /// @param closing whether the listener ends, which may exceed the size somewhat
+    public boolean hasRoom(boolean closing) {
+        return disk.hasRoom(closing);
+    }
+
+    /// Whether it lacks room for longer than the next write takes.
+    public boolean isFull() {
+        return !isWritable() || disk.usedBytes.get() + disk.pendingBytes.get() >= disk.sizeBytes;
+    }
+
+    /// Whether what is stored and what waits to be written take at least three quarters of the size.
+    public boolean isNearlyFull() {
+        long size = disk.sizeBytes;
+        return disk.usedBytes.get() + disk.pendingBytes.get() >= size - size / 4;
+    }
+
+    /// Of all queues of the spool together.
+    public long sizeBytes() {
+        return disk.sizeBytes;
+    }
+
+    /// Whether the disk took the last write, so that a batch would be stored even if it has no room.
+    public boolean isWritable() {
+        return disk.writeFault == null;
+    }
+
+    /// Adds a batch, whether or not there is room.
+    ///
+    /// @param templates what the batch needs; the same objects for as long as they hold
+    /// @param release called, on any thread, when the payload is no longer needed
+    public synchronized void append(SpoolBatch batch, List<SpoolBatch> templates, Runnable release) {
+        int bytes = batch.payload().limit() + OVERHEAD_BYTES;
+        if (pendingBytes < WRITE_BYTES && pendingBytes + bytes >= WRITE_BYTES) {
+            disk.execute(this::write);
+        } else if (pending.isEmpty()) {
+            disk.thread.after(WRITE_DELAY, () -> disk.runNow(this::write));
+        }
+        pending.add(new Pending(batch, templates, release));
+        pendingBytes += bytes;
+        disk.pendingBytes.addAndGet(bytes);
+        lastOfSource.set(bucket(batch.origin().source()), appended.addAndGet(batch.messages()));
+    }
+
+    /// Counts messages that were given up because there was no room.
+    public void countDropped(long messages) {
+        disk.refused.addAndGet(messages);
+    }
+
+    /// Puts `connection` in line until [#endTurn], so that a later connection of its source does not overtake it.
+    public synchronized void awaitTurn(IpAddress source, Object connection) {
+        turns.computeIfAbsent(source, _ -> new LinkedHashSet<>()).add(connection);
+    }
+
+    public synchronized boolean hasTurn(IpAddress source, Object connection) {
+        var line = turns.get(source);
+        return line == null || line.getFirst().equals(connection);
+    }
+
+    public synchronized void endTurn(IpAddress source, Object connection) {
+        turns.computeIfPresent(source, (_, line) -> line.remove(connection) && line.isEmpty() ? null : line);
+    }
+
+    /// How many messages must be delivered before a new one may bypass the spool. It errs on the high side.
+    ///
+    /// @param source null for any
+    public long messagesAhead(@Nullable IpAddress source) {
+        var now = backlog;
+        long last = source == null ? appended.get() : lastOfSource.get(bucket(source));
+        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - now.delivered);
+    }
+
+    /// Those that this process has to deliver.
+    public long undeliveredMessages() {
+        var now = backlog;
+        return now.adopted + Math.max(rewinding(now), appended.get() - now.delivered);
+    }
+
+    /// One message stands for those that a rewind brings back, until the spool's thread has counted them.
+    private int rewinding(Backlog now) {
+        return rewindsRequested.get() > now.rewinds ? 1 : 0;
+    }
+
+    public long appendedMessages() {
+        return appended.get();
+    }
+
+    /// The time from the arrival of its oldest message to that of its newest.
+    public long spanMillis() {
+        return backlog.spanMillis;
+    }
+
+    /// Whether the replay of `source` would overtake messages that never entered the spool.
+    public boolean hasBarrier(IpAddress source) {
+        return barriers.get(bucket(source)) > 0;
+    }
+
+    /// Keeps the replay of some sources waiting, until it is lifted. *Confined to one event loop.*
+    public final class Barrier {
+        private final BitSet buckets = new BitSet();
+
+        public void add(IpAddress source) {
+            if (!buckets.get(bucket(source))) {
+                buckets.set(bucket(source));
+                barriers.incrementAndGet(bucket(source));
+            }
+        }
+
+        public void lift() {
+            buckets.stream().forEach(barriers::decrementAndGet);
+            buckets.clear();
+        }
+    }
+
+    private static int bucket(IpAddress source) {
+        return Math.floorMod(source.hashCode(), SOURCE_BUCKETS);
+    }
+
+    /// Reads the next batches.
+    ///
+    /// @param consume false to get the same batches again with the next read, unless there are none
+    /// @param done called on the spool's thread; with null if there is nothing to read now
+    public void read(boolean consume, Consumer<@Nullable SpoolChunk> done) {
+        disk.execute(() -> {
+            SpoolChunk chunk = null;
+            try {
+                write();
+                chunk = segments.read(consume);
+            } finally {
+                done.accept(chunk);
+            }
+        });
+    }
+
+    /// Notes that new messages can no longer overtake the chunks, which stay on disk.
+    public void markDelivered(List<SpoolChunk.Receipt> receipts) {
+        disk.execute(() -> receipts.forEach(each ->
+                each.segment.deliveredMessages = Math.max(each.segment.deliveredMessages, each.end.messages())));
+    }
+
+    /// Forgets chunks for good.
+    public void confirm(List<SpoolChunk.Receipt> receipts) {
+        disk.execute(() -> segments.confirm(receipts));
+    }
+
+    /// Has all that is not confirmed read again. Earlier receipts are void.
+    public void rewind() {
+        rewindsRequested.incrementAndGet();
+        disk.execute(() -> {
+            rewindsDone++;
+            segments.all().forEach(Segment::rewind);
+        });
+    }
+
+    void write() {
+        List<Pending> taken;
+        long bytes;
+        synchronized (this) {
+            taken = pending;
+            bytes = pendingBytes;
+            pending = new ArrayList<>();
+            pendingBytes = 0;
+        }
+        for (var each : taken) {
+            segments.writer.add(each.batch, each.templates);
+            stored += each.batch.messages();
+        }
+        segments.writer.flush();
+        taken.forEach(each -> each.release.run());
+        disk.pendingBytes.addAndGet(-bytes);
+    }
+
+    /// Shows the event loops what the spool's thread has done, and returns the oldest arrival or `Long.MAX_VALUE`.
+    long publish() {
+        long own = 0;
+        long adopted = 0;
+        long oldest = Long.MAX_VALUE;
+        long newest = 0;
+        for (var segment : segments.all()) {
+            int undelivered = segment.messages - segment.deliveredMessages;
+            own += segment.adopted ? 0 : undelivered;
+            adopted += segment.adopted ? undelivered : 0;
+            oldest = segment.unconfirmedMessages() == 0 ? oldest : Math.min(oldest, segment.oldestMillis);
+            newest = Math.max(newest, segment.newestMillis);
+        }
+        backlog = new Backlog(
+                stored - own, adopted, segments.firstAwaited != null, Math.max(0, newest - oldest), rewindsDone);
+        return oldest;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/// The calls of a running spool on the files of its queues. Tests replace them. *Thread-safe.*
+interface SpoolStorage {
+    SpoolStorage FILES = new SpoolStorage() {};
+
+    /// The unit in which Linux caches a file, and loses parts of it.
+    int PAGE_BYTES = 4096;
+
+    int PROBE_BYTES = 256 << 10;
+
+    record Attributes(long bytes, long modifiedMillis) {}
+
+    /// Fewer bytes if the file ends before, and none if it is missing.
+    default ByteBuffer read(Path file, long offset, int length) throws IOException {
+        return SpoolFiles.read(file, offset, length);
+    }
+
+    default void write(Path file, long offset, ByteBuffer bytes) throws IOException {
+        SpoolFiles.write(file, offset, bytes);
+    }
+
+    /// Waits until a file or a folder would outlast a power cut.
+    default void sync(Path path) throws IOException {
+        SpoolFiles.sync(path);
+    }
+
+    /// The segments of all queues, each queue's in their order; also those of which only the cursor is left.
+    default List<SegmentName> segments(Path spool) throws IOException {
+        return SpoolFiles.segments(spool);
+    }
+
+    /// Null if the file is missing or damaged.
+    default @Nullable Attributes attributes(Path file) throws IOException {
+        try {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Attributes(
+                    attributes.size(), attributes.lastModifiedTime().toMillis());
+        } catch (IOException failure) {
+            if (failure instanceof NoSuchFileException || SpoolFiles.isDamage(failure)) {
+                return null;
+            }
+            throw failure;
+        }
+    }
+
+    /// 0 if it is not known.
+    default long length(Path file) {
+        return file.toFile().length();
+    }
+
+    /// 0 if it is not known.
+    default long modifiedMillis(Path file) {
+        return file.toFile().lastModified();
+    }
+
+    default boolean exists(Path file) {
+        return Files.exists(file);
+    }
+
+    default boolean isFolder(Path path) {
+        return Files.isDirectory(path);
+    }
+
+    default void truncate(Path file, int length) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(length);
+        }
+    }
+
+    /// Does nothing if the file is missing.
+    default void delete(Path file) throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    /// Returns whether the file is gone.
+    default boolean tryDelete(Path file) {
+        try {
+            delete(file);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// What is written to test the disk. Zeros would need no space on a thin volume.
+    default ByteBuffer probeContent() {
+        var bytes = new byte[PROBE_BYTES];
+        new Random(System.identityHashCode(bytes)).nextBytes(bytes);
+        return ByteBuffer.wrap(bytes);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// All spools of a gateway, also those whose listener is gone. *Thread-safe.*
+public final class Spools {
+    private static final System.Logger LOG = System.getLogger(Spools.class.getName());
+
+    private final SpoolOwner gateway;
+    private final Path dataDir;
+    private final RandomGenerator random;
+    private final Predicate<Spool> isInUse;
+    private final Map<SpoolFolder, Spool> open = new ConcurrentHashMap<>();
+    private volatile Map<SpoolFolder, SpoolStatus> orphans = Map.of();
+
+    /// @param random must be unpredictable and thread-safe
+    public Spools(SpoolOwner gateway, RandomGenerator random, Predicate<Spool> isInUse) {
+        this.gateway = gateway;
+        this.dataDir = gateway.dataDir();
+        this.random = random;
+        this.isInUse = isInUse;
+    }
+
+    /// The spool of `listener`, the same one after a reload; null if it has none. Blocks.
+    ///
+    /// @throws ForeignSpoolException if it belongs to another gateway
+    public synchronized @Nullable Spool open(ListenerSettings listener) throws ForeignSpoolException {
+        var settings = listener.protocol().spool();
+        if (settings == null) {
+            return null;
+        }
+        var folder = SpoolFolder.of(dataDir, listener);
+        var spool = open.get(folder);
+        if (spool == null) {
+            spool = new Spool(folder, gateway, settings.sizeBytes(), random);
+            var refusal = spool.refusal();
+            if (refusal != null) {
+                spool.close();
+                throw refusal;
+            }
+            open.put(folder, spool);
+        }
+        try {
+            folder.register(dataDir);
+        } catch (IOException failure) {
+            warn(folder.path(), failure);
+        }
+        return spool;
+    }
+
+    /// Those of all listeners, and the orphaned ones that are not empty. Does not block.
+    public List<SpoolStatus> statuses() {
+        var all = new HashMap<>(orphans);
+        open.values().stream().filter(isInUse).forEach(spool -> all.put(spool.folder, spool.status(false)));
+        return all.values().stream()
+                .sorted(Comparator.comparing(SpoolStatus::listener).thenComparing(SpoolStatus::folder))
+                .toList();
+    }
+
+    /// Looks for spools that no listener uses, and logs each once. Blocks.
+    public synchronized void findOrphans() {
+        var found = new HashMap<SpoolFolder, SpoolStatus>();
+        try {
+            for (var folder : SpoolFolder.findAll(dataDir)) {
+                var spool = open.get(folder);
+                if (spool == null || !isInUse.test(spool)) {
+                    found.put(folder, folder.status(true));
+                }
+            }
+        } catch (IOException failure) {
+            warn(dataDir, failure);
+        }
+        found.values().removeIf(status -> status.messages() == 0 && status.fault() == null);
+        found.forEach((folder, status) -> {
+            if (!orphans.containsKey(folder)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "spool {0}: no listener replays its {1} messages (expected: {2})",
+                        folder.path(),
+                        Long.toString(status.messages()),
+                        whatReplays(folder));
+            }
+        });
+        orphans = found;
+    }
+
+    private String whatReplays(SpoolFolder folder) {
+        var owner = SpoolOwner.read(folder.path());
+        return owner == null || gateway.succeeds(owner, folder.path())
+                ? "a " + folder.protocol() + " listener " + folder.listener() + " with this spool"
+                : "that its owner does, which is " + owner;
+    }
+
+    /// Whether [#findOrphans] could find something else without a reload.
+    public boolean mayHaveOrphans() {
+        return !orphans.isEmpty() || !open.values().stream().allMatch(isInUse);
+    }
+
+    /// Blocks until all that was appended is on disk.
+    public synchronized void close() {
+        for (var spool : open.values()) {
+            spool.close();
+            long messages = spool.status(false).messages();
+            if (messages > 0) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "spool {0}: {1} messages are kept for the next process",
+                        spool.folder.path(),
+                        Long.toString(messages));
+            }
+        }
+        open.clear();
+    }
+
+    private static void warn(Path path, IOException failure) {
+        LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", path, SpoolFiles.describe(failure));
+    }
+}

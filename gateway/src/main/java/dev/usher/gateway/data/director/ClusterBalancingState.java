@@ -1,0 +1,164 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.snapshot.Director.Eligibility;
+import dev.usher.gateway.core.status.ExclusionReason;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The balancer's view of one cluster of a snapshot: its Directors with their runtime state, and its retry
+/// budget.
+///
+/// Each event loop creates it anew when the snapshot changes, with the same retry budget and round-robin
+/// position. *Confined to one event loop.*
+public final class ClusterBalancingState {
+
+    private final Cluster cluster;
+    private final List<Director> directors;
+    private final DirectorRuntimeState[] directorStates;
+    private final long eligible;
+    private final RetryBudget retryBudget;
+    private int roundRobinPosition;
+
+    public ClusterBalancingState(
+            Cluster cluster, DirectorStateRegistry registry, RetryBudget retryBudget, int roundRobinPosition) {
+        this.cluster = cluster;
+        this.retryBudget = retryBudget;
+        this.roundRobinPosition = roundRobinPosition;
+        // Only Directors that leave a pool make the list longer than a bit set. Those beyond it get nothing new.
+        this.directors = cluster.directors().size() > Long.SIZE
+                ? cluster.directors().subList(0, Long.SIZE)
+                : cluster.directors();
+        this.directorStates = directors.stream().map(registry::of).toArray(DirectorRuntimeState[]::new);
+        this.eligible = matching(director -> director.eligibility() == Eligibility.ELIGIBLE);
+    }
+
+    /// The Directors that pass `test`, as a bit set of their indexes.
+    long matching(Predicate<Director> test) {
+        long bits = 0;
+        for (int i = 0; i < directorStates.length; i++) {
+            bits |= test.test(director(i)) ? 1L << i : 0;
+        }
+        return bits;
+    }
+
+    /// Those of `directors` that the cluster has, as a bit set of their indexes.
+    public long bitsOf(Collection<DirectorRuntimeState> directors) {
+        long bits = 0;
+        for (int i = 0; i < directorStates.length; i++) {
+            bits |= directors.contains(directorStates[i]) ? 1L << i : 0;
+        }
+        return bits;
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public RetryBudget retryBudget() {
+        return retryBudget;
+    }
+
+    public int directorCount() {
+        return directorStates.length;
+    }
+
+    public DirectorRuntimeState directorState(int index) {
+        return directorStates[index];
+    }
+
+    public Director director(int index) {
+        return directors.get(index);
+    }
+
+    /// The Directors that have an index.
+    public List<Director> directors() {
+        return directors;
+    }
+
+    /// All Directors, as a bit set of their indexes.
+    long all() {
+        return directorStates.length == Long.SIZE ? -1 : (1L << directorStates.length) - 1;
+    }
+
+    /// Converts a bit set of indexes in `earlier`, the [#directors] of another snapshot.
+    public long reindex(long bits, List<Director> earlier) {
+        long converted = 0;
+        for (long left = bits; left != 0; left &= left - 1) {
+            var name = earlier.get(Long.numberOfTrailingZeros(left)).name();
+            converted |= matching(director -> director.name().equals(name));
+        }
+        return converted;
+    }
+
+    /// The Directors that may be picked now, as a bit set of their indexes: eligible, and well or
+    /// only slow.
+    public long candidates() {
+        long bits = 0;
+        for (int i = 0; i < directorStates.length; i++) {
+            if ((eligible & 1L << i) != 0 && directorStates[i].passesHealthChecks()) {
+                bits |= 1L << i;
+            }
+        }
+        return bits;
+    }
+
+    /// Those of `directors` whose health checks have found `health`.
+    public long withHealth(long directors, DirectorHealth health) {
+        long found = 0;
+        for (long bits = directors; bits != 0; bits &= bits - 1) {
+            if (directorStates[Long.numberOfTrailingZeros(bits)].checkedHealth() == health) {
+                found |= Long.lowestOneBit(bits);
+            }
+        }
+        return found;
+    }
+
+    /// Why a Director that is not among the [#candidates] is not.
+    ExclusionReason reasonAgainst(int index) {
+        return switch (director(index).eligibility()) {
+            case DISABLED -> ExclusionReason.DISABLED;
+            case DRAINING -> ExclusionReason.DRAINING;
+            case WITHDRAWN_BY_SIDECAR -> ExclusionReason.WITHDRAWN;
+            case ELIGIBLE ->
+                directorStates[index].checkedHealth() == DirectorHealth.UNKNOWN
+                        ? ExclusionReason.NOT_CHECKED
+                        : ExclusionReason.UNHEALTHY;
+        };
+    }
+
+    boolean anyHealthySince(long nanos) {
+        return Arrays.stream(directorStates)
+                .map(DirectorRuntimeState::healthCheckStatus)
+                .anyMatch(status -> status.health() == DirectorHealth.UP && nanos - status.sinceNanos() >= 0);
+    }
+
+    /// Whether a Director lacks only its first health check.
+    public boolean anyEligibleUnchecked() {
+        return withHealth(eligible, DirectorHealth.UNKNOWN) != 0;
+    }
+
+    /// Whether some Director has not been checked yet.
+    public boolean anyUnchecked() {
+        return unchecked() != 0;
+    }
+
+    /// Whether no Director has been checked yet, so that the cluster's health is unknown.
+    public boolean allUnchecked() {
+        return directorStates.length > 0 && Long.bitCount(unchecked()) == directorStates.length;
+    }
+
+    private long unchecked() {
+        return withHealth(all(), DirectorHealth.UNKNOWN);
+    }
+
+    /// The position of the next exchange: one more with each call, never negative.
+    public int nextRoundRobinPosition() {
+        int position = roundRobinPosition;
+        roundRobinPosition = position + 1 & Integer.MAX_VALUE;
+        return position;
+    }
+}

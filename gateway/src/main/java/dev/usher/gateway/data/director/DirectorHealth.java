@@ -1,0 +1,31 @@
+package dev.usher.gateway.data.director;
+
+/// A Director's health, as this gateway sees it.
+public enum DirectorHealth {
+    /// Not checked yet; gets no exchanges.
+    UNKNOWN("unknown"),
+    /// Health checks pass.
+    UP("healthy"),
+
+    /// It answers, but its health checks take too long; gets new exchanges only if too few others are up.
+    SLOW("slow"),
+
+    /// It has just stopped answering; keeps its exchanges, and gets new ones only if no other Director answers.
+    SILENT("slow"),
+    /// Health checks pass, but live traffic has ejected a service that refused connections or failed.
+    EJECTED("ejected"),
+    /// Several health checks in a row failed, or it was silent for too long; gets no exchanges, and those in flight
+    /// were cut.
+    DOWN("unhealthy");
+
+    private final String label;
+
+    DirectorHealth(String label) {
+        this.label = label;
+    }
+
+    /// The state as the API shows it, as in `unhealthy`.
+    public String label() {
+        return label;
+    }
+}

@@ -1,0 +1,246 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.director.DirectorQuery.Traffic;
+import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
+
+/// Chooses the Director of an exchange: excludes those that cannot or should not take it, and picks one of the others
+/// by the cluster's balancing policy. One for each service. *Confined to one event loop.*
+///
+/// `least_requests` takes the less busy of two picked at random ("the power of two choices", Mitzenmacher
+/// 2001): about as even as comparing all, but event loops do not all send to the same least busy Director
+/// at once. With weights, both the draw and the comparison follow them, so they hold at any load.
+public final class DirectorPicker {
+    /// With so few exchanges in flight a Director keeps its keys, whatever the others have. Otherwise two requests
+    /// at once would be enough to split a client of an idle cluster.
+    static final int HASH_IN_FLIGHT_ALWAYS_ALLOWED = 8;
+
+    /// A Director's refusal rate may be so much above the lowest by chance.
+    private static final int REFUSAL_TOLERANCE = EndpointHealth.ALL_REFUSED * 15 / 100;
+
+    private static final int NEARLY_ALL_REFUSED = EndpointHealth.ALL_REFUSED * 75 / 100;
+
+    /// A Director that refuses everything stays in a tenth of the choices, which shows when it has recovered.
+    private static final int PASS_OVER_MAX = EndpointHealth.ALL_REFUSED * 90 / 100;
+
+    /// Steep enough to outweigh that quick refusals make a Director look idle.
+    private static final int PASS_OVER_FACTOR = 3;
+
+    private final ServiceRotation service;
+    private final BalancingSettings settings;
+    private final BalancingPolicy policy;
+    private final RandomGenerator random;
+    private final RendezvousTable table;
+    private final DirectorQuery reusedQuery = new DirectorQuery();
+
+    /// Without slow starts, each step of which would move channels and traces.
+    private final RendezvousTable channels;
+
+    public DirectorPicker(ServiceRotation service, RandomGenerator random) {
+        this.service = service;
+        this.settings = service.cluster().cluster().balancing();
+        this.policy = settings.policyOfExchanges();
+        this.random = random;
+        this.table = new RendezvousTable(service, service::shares);
+        var fullShares = service.fullShares();
+        this.channels = new RendezvousTable(service, () -> fullShares);
+    }
+
+    /// A query that is valid until the next call.
+    ///
+    /// @param key from [HashKeys]; only `consistent_hash` uses it
+    public DirectorQuery query(Traffic traffic, long key) {
+        return reusedQuery.reset(traffic, key);
+    }
+
+    /// The one way to a Director, for HTTP, TCP, UDP and `explain`. A Director keeps the first reason against it.
+    public DirectorChoice choose(DirectorQuery query) {
+        var traffic = query.traffic;
+        var choice = service.startChoice(query.failed);
+        if (traffic == Traffic.TRACE_PART) {
+            choice.excludeAllBut(query.traceOwner, ExclusionReason.OTHER_TRACE);
+        }
+        choice.exclude(query.withoutHttp2, ExclusionReason.NO_HTTP2);
+        keepChannel(choice, query.channelKey);
+        switch (traffic) {
+            case REQUEST, WEBSOCKET -> {
+                service.applyCircuitBreaker(choice);
+                applyPreferencesAndRefusals(choice, !query.hypothetical);
+            }
+            case TRACE_PART -> service.applyCircuitBreaker(choice);
+            case BYTES -> {
+                service.applyCircuitBreaker(choice);
+                // Before the preferences, so that a connection tries another zone rather than a Director that failed.
+                choice.prefer(~query.avoided, ExclusionReason.ALREADY_TRIED);
+                service.applyPreferences(choice);
+            }
+            case MESSAGES -> service.applyPreferencesForMessages(choice);
+        }
+        choice.prefer(~query.avoided, ExclusionReason.ALREADY_TRIED);
+        choice.prefer(query.reconnectTarget, ExclusionReason.REBALANCING);
+        if (!query.hypothetical || isPredictable(choice, query.hashKey)) {
+            // What stays for long may send at any time, so it is spread by its number, idle or not.
+            boolean longLived = traffic == Traffic.WEBSOCKET || traffic == Traffic.MESSAGES;
+            pickByPolicy(choice, query.hashKey, longLived ? EndpointHealth::inFlight : EndpointHealth::load);
+        }
+        return choice;
+    }
+
+    private boolean isPredictable(DirectorChoice choice, long key) {
+        return Long.bitCount(choice.remaining()) == 1 || policy == BalancingPolicy.CONSISTENT_HASH && key != 0;
+    }
+
+    /// Excludes all Directors but the one that a channel belongs to, however slow or busy that one is.
+    ///
+    /// @param key from [HashKeys#ofChannel]; 0 excludes nobody
+    private void keepChannel(DirectorChoice choice, long key) {
+        long owners = key == 0 ? 0 : service.channelOwners();
+        if (owners != 0) {
+            choice.excludeAllBut(1L << channels.first(key, owners), ExclusionReason.OTHER_CHANNEL);
+        }
+    }
+
+    /// The index of the Director that the trace with this id belongs to. Allocates nothing.
+    ///
+    /// @param owners some of [ServiceRotation#traceOwners], and at least one
+    public int traceOwner(long idHigh, long idLow, long owners) {
+        return channels.first(HashKeys.of(idHigh, idLow), owners);
+    }
+
+    /// Does for a request what [ServiceRotation#applyPreferences] does, and passes over Directors that refuse. Only one
+    /// that refuses nearly everything loses requests to standbys, to other zones, or against their hash.
+    private void applyPreferencesAndRefusals(DirectorChoice choice, boolean mayDraw) {
+        boolean hashes = policy == BalancingPolicy.CONSISTENT_HASH;
+        service.applySlowness(choice);
+        if (mayDraw && (!hashes || settings.hashLoadLimitPercent() != 0)) {
+            passOverRefusing(choice, NEARLY_ALL_REFUSED, EndpointHealth.ALL_REFUSED);
+        }
+        service.applyWeightsAndZones(choice);
+        if (mayDraw && !hashes) {
+            passOverRefusing(choice, REFUSAL_TOLERANCE, NEARLY_ALL_REFUSED);
+        }
+    }
+
+    /// Excludes Directors at random, the more often the more their refusal rate exceeds the lowest, if it does so by
+    /// more than `excessMin` and at most `excessMax`.
+    private void passOverRefusing(DirectorChoice choice, int excessMin, int excessMax) {
+        int lowest = EndpointHealth.ALL_REFUSED;
+        int highest = 0;
+        for (long bits = choice.remaining(); bits != 0; bits &= bits - 1) {
+            int rate = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate();
+            lowest = Math.min(lowest, rate);
+            highest = Math.max(highest, rate);
+        }
+        for (long bits = highest == 0 ? 0 : choice.remaining(); bits != 0; bits &= bits - 1) {
+            int excess = endpoint(Long.numberOfTrailingZeros(bits)).refusalRate() - lowest;
+            if (excess > excessMin
+                    && excess <= excessMax
+                    && random.nextInt(EndpointHealth.ALL_REFUSED)
+                            < Math.min(PASS_OVER_MAX, PASS_OVER_FACTOR * (excess - REFUSAL_TOLERANCE))) {
+                choice.prefer(~Long.lowestOneBit(bits), ExclusionReason.REFUSING);
+            }
+        }
+    }
+
+    private EndpointHealth endpoint(int index) {
+        return service.endpoints().endpoint(index);
+    }
+
+    private void pickByPolicy(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
+        long candidates = choice.remaining();
+        if (Long.bitCount(candidates) == 1) {
+            choice.setPicked(Long.numberOfTrailingZeros(candidates), -1);
+        } else if (candidates != 0) {
+            switch (policy) {
+                case ROUND_ROBIN, WEIGHTED -> choice.setPicked(nextInTurn(candidates), -1);
+                case LEAST_REQUESTS -> pickLessBusyOfTwo(choice, load);
+                case CONSISTENT_HASH -> choice.setPicked(firstBelowLoadLimit(choice, key, load), -1);
+            }
+        }
+    }
+
+    /// The Director in rotation that `key` belongs to, whatever its load; -1 without `consistent_hash`, or if there
+    /// is none.
+    public int home(long key) {
+        long candidates = policy == BalancingPolicy.CONSISTENT_HASH ? service.inRotation() : 0;
+        return candidates == 0 ? -1 : table.first(key, candidates);
+    }
+
+    private int nextInTurn(long candidates) {
+        int position = service.cluster().nextRoundRobinPosition();
+        return service.sharesEqual()
+                ? nth(candidates, position % Long.bitCount(candidates))
+                : at(candidates, WeightedTurns.pointOf(position, totalShare(candidates)));
+    }
+
+    private void pickLessBusyOfTwo(DirectorChoice choice, ToIntFunction<EndpointHealth> load) {
+        int first = draw(choice.remaining());
+        int second = draw(choice.remaining() & ~(1L << first));
+        var shares = service.shares();
+        boolean secondIsLessBusy = (long) load.applyAsInt(endpoint(second)) * shares[first]
+                < (long) load.applyAsInt(endpoint(first)) * shares[second];
+        choice.setPicked(secondIsLessBusy ? second : first, secondIsLessBusy ? first : second);
+    }
+
+    private int draw(long candidates) {
+        return service.sharesEqual()
+                ? nth(candidates, random.nextInt(Long.bitCount(candidates)))
+                : at(candidates, random.nextInt(totalShare(candidates)));
+    }
+
+    /// Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam 2016). As the limit is at least the
+    /// fair share, some Director is below it.
+    private int firstBelowLoadLimit(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
+        long candidates = choice.remaining();
+        int index = table.first(key, candidates);
+        while (Long.bitCount(choice.remaining()) > 1 && isAboveLoadLimit(index, candidates, load)) {
+            choice.exclude(1L << index, ExclusionReason.HASH_LOAD_LIMIT);
+            index = table.first(key, choice.remaining());
+        }
+        return index;
+    }
+
+    private boolean isAboveLoadLimit(int index, long candidates, ToIntFunction<EndpointHealth> load) {
+        int own = load.applyAsInt(endpoint(index));
+        if (own < HASH_IN_FLIGHT_ALWAYS_ALLOWED || settings.hashLoadLimitPercent() == 0) {
+            return false;
+        }
+        long inFlight = 1;
+        for (long bits = candidates; bits != 0; bits &= bits - 1) {
+            inFlight += load.applyAsInt(endpoint(Long.numberOfTrailingZeros(bits)));
+        }
+        return 100L * own * totalShare(candidates)
+                >= settings.hashLoadLimitPercent() * inFlight * service.shares()[index];
+    }
+
+    private int totalShare(long candidates) {
+        var shares = service.shares();
+        int total = 0;
+        for (long bits = candidates; bits != 0; bits &= bits - 1) {
+            total += shares[Long.numberOfTrailingZeros(bits)];
+        }
+        return total;
+    }
+
+    /// The candidate whose share covers `point`, when the shares lie end to end.
+    private int at(long candidates, int point) {
+        var shares = service.shares();
+        long bits = candidates;
+        for (int left = point; left >= shares[Long.numberOfTrailingZeros(bits)]; bits &= bits - 1) {
+            left -= shares[Long.numberOfTrailingZeros(bits)];
+        }
+        return Long.numberOfTrailingZeros(bits);
+    }
+
+    private static int nth(long bits, int n) {
+        long remaining = bits;
+        for (int i = 0; i < n; i++) {
+            remaining &= remaining - 1;
+        }
+        return Long.numberOfTrailingZeros(remaining);
+    }
+}

@@ -1,0 +1,265 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.snapshot.Director;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// In-flight count, results and health of one Director, as this gateway sees them.
+///
+/// Exists as long as the Director is in the snapshot; all event loops share the instance. *Thread-safe:* a
+/// counter, adders, volatile fields and a concurrent map.
+public final class DirectorRuntimeState {
+
+    /// So many of its answers in about a second are read for their words.
+    private static final int QUOTES_MAX = 20;
+
+    private final ClusterName cluster;
+    private final DirectorName name;
+
+    /// Only `data.count` calls the methods that change these counters.
+    private final AtomicInteger inFlight = new AtomicInteger();
+
+    private final LongAdder successes = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+    private final LongAdder faults = new LongAdder();
+
+    private final LongAdder messages = new LongAdder();
+    private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
+    private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
+    private final AtomicInteger quotes = new AtomicInteger();
+    private volatile long quotesSecond;
+    private volatile boolean trafficAnswered;
+    private volatile @Nullable HeldSpans heldSpans;
+    private volatile boolean leavesSpansUnanswered;
+
+    /// When a Director last took spans, and for how long it may hold them.
+    private record HeldSpans(long sentNanos, long takenNanos, long lingerNanos) {}
+
+    DirectorRuntimeState(ClusterName cluster, DirectorName name) {
+        this.cluster = cluster;
+        this.name = name;
+    }
+
+    public ClusterName cluster() {
+        return cluster;
+    }
+
+    public DirectorName name() {
+        return name;
+    }
+
+    /// The number of exchanges in flight.
+    public int inFlight() {
+        return inFlight.get();
+    }
+
+    /// The number of exchanges so far, with those in flight.
+    public long requests() {
+        return successes.sum() + failures.sum() + inFlight.get();
+    }
+
+    /// Finished exchanges that the Director did not fail; never decreases.
+    public long successes() {
+        return successes.sum();
+    }
+
+    /// Exchanges that it failed: no connection, broken off, no answer in time, a refusal or a rejection. It never
+    /// decreases.
+    public long failures() {
+        return failures.sum();
+    }
+
+    /// Exchanges that count against it. Rejections and redirects are among them only by a [PeerComparison].
+    public long faults() {
+        return faults.sum();
+    }
+
+    public void countBegun() {
+        inFlight.incrementAndGet();
+    }
+
+    public void countEnded(boolean failed, boolean atFault) {
+        inFlight.decrementAndGet();
+        (failed ? failures : successes).increment();
+        if (atFault) {
+            faults.increment();
+        }
+    }
+
+    /// Counts syslog messages or datagrams that no Director had before.
+    public void countMessages(long count) {
+        messages.add(count);
+    }
+
+    public long messages() {
+        return messages.sum();
+    }
+
+    /// Whether the words of one more answer may be read.
+    public boolean tryQuote(long nowNanos) {
+        long second = TimeUnit.NANOSECONDS.toSeconds(nowNanos);
+        if (second != quotesSecond) {
+            quotesSecond = second;
+            quotes.set(0);
+        }
+        return quotes.get() < QUOTES_MAX && quotes.incrementAndGet() <= QUOTES_MAX;
+    }
+
+    /// Notes that it has answered live traffic, whatever the answer was.
+    public void recordTrafficAnswered() {
+        if (!trafficAnswered) {
+            trafficAnswered = true;
+        }
+    }
+
+    /// Notes that it has taken a part of a trace export, which a sampler holds for up to `lingerNanos`.
+    public void recordSpansTaken(long sentNanos, long nowNanos, long lingerNanos) {
+        heldSpans = new HeldSpans(sentNanos, nowNanos, lingerNanos);
+        leavesSpansUnanswered = false;
+    }
+
+    /// Notes that a sender has given up on a part that was overdue here.
+    public void recordSpansUnanswered() {
+        leavesSpansUnanswered = true;
+    }
+
+    /// Whether that has happened since it last took spans.
+    public boolean leavesSpansUnanswered() {
+        return leavesSpansUnanswered;
+    }
+
+    public boolean hasTakenSpansSince(long nanos) {
+        var held = heldSpans;
+        return held != null && held.takenNanos - nanos > 0;
+    }
+
+    /// Whether it has done so, and its last part took less than `limitNanos`.
+    public boolean hasTakenSpansSince(long nanos, long limitNanos) {
+        var held = heldSpans;
+        return held != null && held.takenNanos - nanos >= 0 && held.takenNanos - held.sentNanos < limitNanos;
+    }
+
+    /// What a drain waits for: the exchanges in flight, and one more while the Director may still hold spans.
+    public int awaitedByDrain(long nowNanos) {
+        // A part records its spans before it leaves the count, so the count is read first.
+        int exchanges = inFlight.get();
+        var held = heldSpans;
+        boolean holds = held != null && nowNanos - held.takenNanos < held.lingerNanos && passesHealthChecks();
+        return holds ? exchanges + 1 : exchanges;
+    }
+
+    /// Called at the deadline of a drain.
+    public void stopAwaitingSpans() {
+        heldSpans = null;
+    }
+
+    /// Whether it has answered live traffic since the previous call.
+    public boolean takeTrafficAnswered() {
+        boolean answered = trafficAnswered;
+        trafficAnswered = false;
+        return answered;
+    }
+
+    /// Whether its health checks have found it well or only slow. A service of it may still be ejected
+    /// ([EndpointOutlierDetector#selectable]).
+    public boolean passesHealthChecks() {
+        return switch (healthCheckStatus.health) {
+            case UP, SLOW, SILENT -> true;
+            case UNKNOWN, EJECTED, DOWN -> false;
+        };
+    }
+
+    /// Its health by health checks alone.
+    public HealthStatus healthCheckStatus() {
+        return healthCheckStatus;
+    }
+
+    public DirectorHealth checkedHealth() {
+        return healthCheckStatus.health;
+    }
+
+    public boolean isUpWithoutEjection() {
+        for (var endpoint : endpoints.values()) {
+            if (endpoint.ejection() != null) {
+                return false;
+            }
+        }
+        return checkedHealth() == DirectorHealth.UP;
+    }
+
+    /// Its health by health checks; if they pass, the first ejection of one of its services.
+    public HealthStatus healthStatus() {
+        var status = healthCheckStatus;
+        for (var endpoint : endpoints.values()) {
+            var loop = endpoint.loop();
+            if (loop != null && status.health != DirectorHealth.UNKNOWN) {
+                var health = passesHealthChecks() ? DirectorHealth.EJECTED : status.health;
+                return new HealthStatus(health, endpoint.address().service() + ": " + loop, status.sinceNanos);
+            }
+        }
+        if (status.health != DirectorHealth.UP || isUpWithoutEjection()) {
+            return status;
+        }
+        return endpoints.values().stream()
+                .flatMap(endpoint -> Stream.ofNullable(endpoint.ejection())
+                        .map(ejection -> new HealthStatus(
+                                DirectorHealth.EJECTED,
+                                endpoint.address().service() + ": " + ejection.reason(),
+                                ejection.sinceNanos())))
+                .min((one, other) -> Long.signum(one.sinceNanos - other.sinceNanos))
+                .orElse(status);
+    }
+
+    public void updateHealthCheckStatus(HealthStatus status) {
+        healthCheckStatus = status;
+    }
+
+    /// The health of the service at `address` in live traffic; the same instance until
+    /// [#retainEndpointsOf].
+    public EndpointHealth endpoint(EndpointHealth.Address address) {
+        return endpoints.computeIfAbsent(address, key -> new EndpointHealth(this, key));
+    }
+
+    /// Removes endpoints that `director`, as it is now, no longer has.
+    public void retainEndpointsOf(Director director) {
+        endpoints
+                .keySet()
+                .removeIf(address -> !address.host().equals(director.address())
+                        || !Objects.equals(director.services().get(address.service()), address.port()));
+    }
+
+    /// How its services that are in rotation close syslog connections.
+    public Stream<CloseJudge.Manner> closeManners() {
+        return endpoints.values().stream()
+                .filter(endpoint -> passesHealthChecks() && endpoint.ejection() == null)
+                .map(EndpointHealth::confirmedManner)
+                .distinct();
+    }
+
+    /// Whether the Director still has `endpoint`.
+    public boolean hasEndpoint(EndpointHealth endpoint) {
+        return endpoints.containsValue(endpoint);
+    }
+
+    @Override
+    public String toString() {
+        return cluster + "/" + name;
+    }
+
+    /// Health, and since when.
+    ///
+    /// @param reason explanation for people
+    /// @param sinceNanos when it began, by the monotonic clock
+    public record HealthStatus(DirectorHealth health, String reason, long sinceNanos) {
+
+        /// Before the first check.
+        public static final HealthStatus NOT_CHECKED = new HealthStatus(DirectorHealth.UNKNOWN, "not checked yet", 0);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.Director;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Runtime state of every Director in the current snapshot. *Thread-safe.* Bounded by the snapshot.
+public final class DirectorStateRegistry {
+
+    private final ConcurrentHashMap<Key, DirectorRuntimeState> states = new ConcurrentHashMap<>();
+
+    /// Those of the last snapshot; null before the first. A thread that still reads an older one may add others.
+    private volatile @Nullable Set<Key> retained;
+
+    /// The state of `director`; the same instance for as long as the Director stays in the snapshot.
+    public DirectorRuntimeState of(Director director) {
+        return states.computeIfAbsent(
+                new Key(director.cluster(), director.name()),
+                key -> new DirectorRuntimeState(key.cluster, key.director));
+    }
+
+    /// Whether the Director of `state` has been in every snapshot since that state was created.
+    public boolean contains(DirectorRuntimeState state) {
+        return state.equals(states.get(new Key(state.cluster(), state.name())));
+    }
+
+    /// Removes Directors that are no longer in `snapshot`.
+    public void retain(ConfigurationSnapshot snapshot) {
+        var present = new HashSet<Key>();
+        snapshot.directors().forEach(director -> present.add(new Key(director.cluster(), director.name())));
+        states.keySet().retainAll(present);
+        retained = present;
+    }
+
+    public Collection<DirectorRuntimeState> all() {
+        var present = retained;
+        return states.entrySet().stream()
+                .filter(entry -> present == null || present.contains(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    public int size() {
+        return states.size();
+    }
+
+    private record Key(ClusterName cluster, DirectorName director) {}
+}

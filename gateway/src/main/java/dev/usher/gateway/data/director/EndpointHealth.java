@@ -1,0 +1,286 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Failures of one service of one Director in live traffic, and whether it is ejected for them.
+///
+/// Health checks test a Director as a whole ([DirectorRuntimeState]); this is about one port, so that a
+/// failing service takes no other out of rotation. *Thread-safe:* shared by all event loops; a success
+/// costs only reads.
+public final class EndpointHealth {
+
+    /// The [#refusalRate] of an endpoint that refuses every request.
+    public static final int ALL_REFUSED = 1_000;
+
+    /// About so many of the latest responses make up the [#refusalRate].
+    private static final int RATE_RESPONSES = 16;
+
+    private final DirectorRuntimeState director;
+    private final Address address;
+    private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();
+    private final AtomicInteger failuresInARow = new AtomicInteger();
+    private final AtomicInteger refusedDatagrams = new AtomicInteger();
+    private volatile CloseJudge judge = CloseJudge.TRUSTING;
+    private volatile @Nullable Long confirmedNanos;
+    private volatile CloseJudge.Manner confirmedManner = CloseJudge.Manner.IN_ORDER;
+
+    /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
+    public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
+
+    private final AtomicInteger inFlight = new AtomicInteger();
+
+    /// Those in flight that are idle.
+    private final AtomicInteger idle = new AtomicInteger();
+
+    private final AtomicInteger refusalRate = new AtomicInteger();
+
+    /// Null until it is needed, as only HTTP has answers.
+    private volatile @Nullable RecentAnswers answers;
+
+    /// When it was last seen out of rotation; null if it never was.
+    private volatile @Nullable Long slowStartNanos;
+
+    private volatile long ejectedUntilNanos;
+
+    /// Since when the results of the other endpoints are compared with this one's.
+    volatile long comparisonStartNanos;
+
+    private volatile long lastFailureNanos;
+    private volatile boolean everFailed;
+
+    /// Whether a request succeeded since the last comparison began.
+    volatile boolean succeeded;
+
+    /// Set by [ListenerLoopGuard] only; null if its port is that of no listener.
+    volatile @Nullable Supplier<@Nullable String> loopCheck;
+
+    /// Address of a service.
+    ///
+    /// @param host an IP address or a host name
+    public record Address(ServiceName service, String host, int port) {}
+
+    /// Why an endpoint gets no requests.
+    ///
+    /// @param unreachable whether it refuses connections; otherwise it accepts them too late, or fails requests
+    /// @param udp whether it refused a datagram, so that a check by TCP says nothing about it
+    /// @param http2 whether it failed the handshake of HTTP/2, which a check that only connects does not see
+    /// @param reason explanation for people
+    /// @param sinceNanos by the monotonic clock
+    public record Ejection(boolean unreachable, boolean udp, boolean http2, String reason, long sinceNanos) {}
+
+    EndpointHealth(DirectorRuntimeState director, Address address) {
+        this.director = director;
+        this.address = address;
+    }
+
+    /// Whether `cluster` still has its Director, with the same address and port.
+    public boolean belongsTo(Cluster cluster) {
+        var current = cluster.director(director.name());
+        return current != null
+                && current.address().equals(address.host)
+                && current.services().getOrDefault(address.service, 0) == address.port;
+    }
+
+    public DirectorRuntimeState director() {
+        return director;
+    }
+
+    public Address address() {
+        return address;
+    }
+
+    /// Says how its traffic would return to this gateway; null if it would not.
+    public @Nullable String loop() {
+        var check = loopCheck;
+        return check == null ? null : check.get();
+    }
+
+    public CloseJudge judge() {
+        return judge;
+    }
+
+    /// Gives the endpoint a judge of its own, unless it has one.
+    public synchronized void appoint(CloseJudge first) {
+        judge = judge.equals(CloseJudge.TRUSTING) ? first : judge;
+    }
+
+    /// Records that syslog messages which it had read by `nanos` are confirmed.
+    public synchronized void recordConfirmation(long nanos) {
+        recordSuccess();
+        confirmedManner = judge.standing().manner();
+        if (!hasConfirmedAfter(nanos)) {
+            confirmedNanos = nanos;
+        }
+    }
+
+    /// How it closed at its last confirmation. The judge forgets that between rare messages.
+    CloseJudge.Manner confirmedManner() {
+        return confirmedManner;
+    }
+
+    public boolean hasConfirmedAfter(long nanos) {
+        var last = confirmedNanos;
+        return last != null && last - nanos > 0;
+    }
+
+    /// Notes an ICMP error, which concerns the datagrams of all event loops even if it ejects nothing.
+    public void recordRefusedDatagram() {
+        refusedDatagrams.incrementAndGet();
+    }
+
+    /// Changes with each [#recordRefusedDatagram].
+    public int refusedDatagrams() {
+        return refusedDatagrams.get();
+    }
+
+    /// Null while it is not ejected.
+    public @Nullable Ejection ejection() {
+        return ejection.get();
+    }
+
+    public void countInFlight(int change) {
+        inFlight.addAndGet(change);
+    }
+
+    public void countIdle(int change) {
+        idle.addAndGet(change);
+    }
+
+    /// The number of exchanges in flight for this service.
+    public int inFlight() {
+        return inFlight.get();
+    }
+
+    /// The number of exchanges in flight for this service that are not idle.
+    public int load() {
+        return Math.max(0, inFlight.get() - idle.get());
+    }
+
+    /// The share of its latest responses that were refusals or errors, from 0 to [#ALL_REFUSED].
+    public int refusalRate() {
+        return refusalRate.get();
+    }
+
+    /// Records a complete response. If two event loops do so at once, one response is left out of the rate.
+    public void recordResponse(boolean refused) {
+        director.recordTrafficAnswered();
+        int rate = refusalRate.get();
+        if (refused || rate != 0) {
+            refusalRate.set(rate + Math.floorDiv((refused ? ALL_REFUSED : 0) - rate, RATE_RESPONSES));
+        }
+    }
+
+    RecentAnswers answers() {
+        var known = answers;
+        if (known == null) {
+            known = new RecentAnswers();
+            answers = known;
+        }
+        return known;
+    }
+
+    void restartSlowStart(long nowNanos) {
+        slowStartNanos = nowNanos;
+    }
+
+    long slowStartLeftNanos(long durationNanos, long nowNanos) {
+        var startNanos = slowStartNanos;
+        return startNanos == null ? 0 : Math.clamp(durationNanos - (nowNanos - startNanos), 0, durationNanos);
+    }
+
+    /// Notes when the current ejection ends at the earliest, for operators.
+    public void setEjectedUntil(long nanos) {
+        ejectedUntilNanos = nanos;
+    }
+
+    long ejectionLeftNanos(long nowNanos) {
+        return Math.max(0, ejectedUntilNanos - nowNanos);
+    }
+
+    /// Records a request that did not fail.
+    public void recordSuccess() {
+        director.recordTrafficAnswered();
+        if (failuresInARow.get() != 0) {
+            failuresInARow.set(0);
+        }
+        if (!succeeded) {
+            succeeded = true;
+        }
+    }
+
+    /// Ejects the endpoint because it refused a connection; one is enough.
+    ///
+    /// @return whether this call ejected it
+    public boolean ejectUnreachable(String reason, long nowNanos) {
+        return ejectUnreachable(new Ejection(true, false, false, reason, nowNanos));
+    }
+
+    /// The same because it refused a datagram.
+    public boolean ejectUdpPort(String reason, long nowNanos) {
+        return ejectUnreachable(new Ejection(true, true, false, reason, nowNanos));
+    }
+
+    private boolean ejectUnreachable(Ejection next) {
+        var current = ejection.get();
+        return (current == null || !current.unreachable) && eject(current, next);
+    }
+
+    /// Ejects the endpoint, but leaves it as a last resort.
+    ///
+    /// @return whether this call ejected it
+    public boolean ejectFailing(String reason, long nowNanos) {
+        return eject(null, new Ejection(false, false, false, reason, nowNanos));
+    }
+
+    /// The same because it accepts connections, and does not begin HTTP/2 on them.
+    public boolean ejectBusyHttp2(String reason, long nowNanos) {
+        return eject(null, new Ejection(false, false, true, reason, nowNanos));
+    }
+
+    /// Ejects nothing while health checks find the whole Director down, or have not checked it yet.
+    private boolean eject(@Nullable Ejection expected, Ejection next) {
+        boolean ejected = director.passesHealthChecks() && ejection.compareAndSet(expected, next);
+        if (ejected) {
+            ejectedUntilNanos = next.sinceNanos;
+        }
+        return ejected;
+    }
+
+    /// @return how many requests in a row have failed now
+    int recordFailure(long nowNanos) {
+        lastFailureNanos = nowNanos;
+        everFailed = true;
+        return failuresInARow.incrementAndGet();
+    }
+
+    boolean hasFailedSince(long nanos) {
+        return everFailed && lastFailureNanos - nanos >= 0;
+    }
+
+    /// Lets the endpoint take requests again. Failures in a row stay counted: one more ejects it again,
+    /// unless a success comes first.
+    ///
+    /// @param ended the ejection to end; a newer one stays
+    /// @return whether it ended
+    public boolean endEjection(Ejection ended) {
+        return ejection.compareAndSet(ended, null);
+    }
+
+    /// Ends the ejection and forgets all failures, as health checks decide from now on.
+    public void reset() {
+        ejection.set(null);
+        refusalRate.set(0);
+        failuresInARow.set(0);
+    }
+
+    @Override
+    public String toString() {
+        return director + " " + address.service;
+    }
+}

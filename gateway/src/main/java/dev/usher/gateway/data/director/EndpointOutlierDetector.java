@@ -1,0 +1,127 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The endpoints of one service of a cluster, in the order of its Directors, and the rules by which they
+/// are ejected.
+///
+/// Some requests make every Director fail that gets them. So endpoints that fail requests are ejected only
+/// after several failures in a row, only up to a third of them unless the others succeed with the same
+/// traffic, and the last one never. Endpoints that accept no connection are left out however many they are.
+/// *Confined to one event loop.*
+public final class EndpointOutlierDetector {
+
+    public final PeerComparison peers;
+
+    private final ClusterBalancingState cluster;
+    private final @Nullable EndpointHealth[] endpoints;
+    private final int endpointCount;
+
+    public EndpointOutlierDetector(ClusterBalancingState cluster, ServiceName service) {
+        this.cluster = cluster;
+        this.endpoints = new @Nullable EndpointHealth[cluster.directorCount()];
+        int count = 0;
+        for (int i = 0; i < endpoints.length; i++) {
+            var director = cluster.director(i);
+            var port = director.services().get(service);
+            if (port != null) {
+                var address = new EndpointHealth.Address(service, director.address(), port);
+                endpoints[i] = cluster.directorState(i).endpoint(address);
+                count++;
+            }
+        }
+        this.endpointCount = count;
+        this.peers =
+                new PeerComparison(Stream.of(endpoints).filter(Objects::nonNull).toList());
+    }
+
+    /// The endpoint of the Director at `index`, which must have the service.
+    public EndpointHealth endpoint(int index) {
+        return Objects.requireNonNull(endpoints[index]);
+    }
+
+    /// The index of `endpoint` as a bit set; 0 if it is not one of this service.
+    public long bitOf(EndpointHealth endpoint) {
+        for (int i = 0; i < endpoints.length; i++) {
+            if (endpoints[i] == endpoint) {
+                return 1L << i;
+            }
+        }
+        return 0;
+    }
+
+    /// Those of `directors` that may get a request, as bit sets of indexes. Endpoints ejected for failed
+    /// requests are among them only if no other answers.
+    public long selectable(long directors) {
+        long reachable = 0;
+        long healthy = 0;
+        for (long remaining = directors; remaining != 0; remaining &= remaining - 1) {
+            var endpoint = endpoints[Long.numberOfTrailingZeros(remaining)];
+            var ejection = endpoint == null ? null : endpoint.ejection();
+            if (endpoint == null || endpoint.loop() != null || (ejection != null && ejection.unreachable())) {
+                continue;
+            }
+            long bit = Long.lowestOneBit(remaining);
+            reachable |= bit;
+            healthy |= ejection == null ? bit : 0;
+        }
+        return healthy == reachable || healthy == cluster.withHealth(healthy, DirectorHealth.SILENT)
+                ? reachable
+                : healthy;
+    }
+
+    /// Records a request that the endpoint failed: connection reset, response invalid or too late, or
+    /// status 502 to 504.
+    ///
+    /// @return whether that ejected it
+    public boolean recordFailure(EndpointHealth endpoint, String reason, long nowNanos) {
+        int count = endpoint.recordFailure(nowNanos);
+        if (count == 1) {
+            startComparison(endpoint, nowNanos);
+        }
+        return count >= cluster.cluster().balancing().circuitBreaker().failures()
+                && mayEject(endpoint, nowNanos)
+                && endpoint.ejectFailing(reason + ", " + count + " times in a row", nowNanos);
+    }
+
+    /// Compares the results of the other endpoints with this one's from now on.
+    private void startComparison(EndpointHealth endpoint, long nowNanos) {
+        endpoint.comparisonStartNanos = nowNanos;
+        for (var other : endpoints) {
+            if (other != null && other != endpoint) {
+                other.succeeded = false;
+            }
+        }
+    }
+
+    /// Two event loops that decide at the same moment may eject one more than a third.
+    private boolean mayEject(EndpointHealth endpoint, long nowNanos) {
+        long candidates = cluster.candidates();
+        int ejected = 1;
+        boolean othersRemain = false;
+        boolean othersFail = false;
+        boolean othersSucceed = false;
+        for (int i = 0; i < endpoints.length; i++) {
+            var other = endpoints[i];
+            if (other == null || other == endpoint) {
+                continue;
+            }
+            var ejection = other.ejection();
+            if (ejection != null) {
+                ejected += ejection.unreachable() ? 0 : 1;
+            } else if ((candidates & 1L << i) != 0) {
+                othersRemain = true;
+                othersFail |= other.hasFailedSince(endpoint.comparisonStartNanos);
+                othersSucceed |= other.succeeded;
+            }
+        }
+        if (othersFail) {
+            // Otherwise a single failure of another endpoint would prevent this ejection for good.
+            startComparison(endpoint, nowNanos);
+        }
+        return othersRemain && (3 * ejected <= endpointCount || othersSucceed && !othersFail);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.foundation.address.MachineAddresses;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.ListenerLoops;
+import dev.usher.gateway.core.config.ListenerLoops.Target;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.Director;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Takes endpoints out of rotation while they close one of the [ListenerLoops]. Validation cannot see what discovery,
+/// a later DNS answer, another gateway's change of the store or a new address of this machine brings. An endpoint asks
+/// for its host's addresses at each choice, so a new answer counts at once. *Thread-safe: synchronized.*
+public final class ListenerLoopGuard {
+    private static final Logger LOG = System.getLogger(ListenerLoopGuard.class.getName());
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final DirectorStateRegistry states;
+    private final Runnable onChange;
+    private List<ListenerSettings> listeners;
+    private ConfigurationSnapshot snapshot = ConfigurationSnapshot.EMPTY;
+    private Set<EndpointHealth> guarded = Set.of();
+    private Set<EndpointHealth> looping = Set.of();
+
+    /// The targets that had an address and closed no cycle. They keep their traffic when another target closes one.
+    private Set<Target> established = Set.of();
+
+    /// @param onChange called when an endpoint begins or ceases to loop; must not block
+    public ListenerLoopGuard(List<ListenerSettings> listeners, DirectorStateRegistry states, Runnable onChange) {
+        this.listeners = listeners;
+        this.states = states;
+        this.onChange = onChange;
+    }
+
+    public synchronized void start(Timers timers) {
+        setListeners(listeners);
+        timers.every(INTERVAL, this::update);
+    }
+
+    public synchronized void setListeners(List<ListenerSettings> next) {
+        listeners = next;
+        for (var listener : next) {
+            // At once, unless its address is a name that is not resolved yet.
+            var _ = HostLookup.of(listener.address().host()).firstLookup().thenRun(this::update);
+        }
+    }
+
+    /// Call it before the Directors of `next` get their first health check, and with it their first traffic.
+    public synchronized void apply(ConfigurationSnapshot next) {
+        snapshot = next;
+        update();
+    }
+
+    private synchronized void update() {
+        var loops = new ListenerLoops(listeners, this::membersOf, this::devicesOf);
+        var nowGuarded = new HashSet<EndpointHealth>();
+        var nowEstablished = new HashSet<Target>();
+        if (!loops.isEmpty()) {
+            var order = Comparator.comparing((Target target) -> !established.contains(target))
+                    .thenComparing(this::isDiscovered);
+            loops.checks(order, host -> HostLookup.of(host).addresses(), MachineAddresses.read())
+                    .forEach((target, check) -> {
+                        var host = HostLookup.of(target.host());
+                        var endpoint = endpointOf(target);
+                        endpoint.loopCheck = () -> check.problem(host.addresses());
+                        nowGuarded.add(endpoint);
+                        if (host.address() != null && endpoint.loop() == null) {
+                            nowEstablished.add(target);
+                        }
+                    });
+        }
+        guarded.stream().filter(each -> !nowGuarded.contains(each)).forEach(each -> each.loopCheck = null);
+        guarded = nowGuarded;
+        established = nowEstablished;
+        report();
+    }
+
+    private void report() {
+        var before = looping;
+        looping = new HashSet<>();
+        for (var endpoint : guarded) {
+            var problem = endpoint.loop();
+            if (problem != null && looping.add(endpoint) && !before.contains(endpoint)) {
+                LOG.log(Level.WARNING, "director {0} gets no traffic: {1}", endpoint.director(), problem);
+            }
+        }
+        if (!looping.equals(before)) {
+            onChange.run();
+        }
+    }
+
+    private ListenerLoops.@Nullable Members membersOf(ClusterName name) {
+        var cluster = snapshot.cluster(name);
+        return cluster == null || !cluster.enabled()
+                ? null
+                : new ListenerLoops.Members(
+                        cluster.directors().stream().map(Director::settings).toList(), cluster.policies());
+    }
+
+    private @Nullable Map<IpAddress, ClusterName> devicesOf(ListenerName name) {
+        var listener = snapshot.listener(name);
+        return listener == null ? null : listener.deviceClusters();
+    }
+
+    private boolean isDiscovered(Target target) {
+        var cluster = snapshot.cluster(target.service().cluster());
+        return cluster != null && cluster.policies().discover() != null;
+    }
+
+    private EndpointHealth endpointOf(Target target) {
+        var cluster = Objects.requireNonNull(snapshot.cluster(target.service().cluster()));
+        var director = Objects.requireNonNull(cluster.director(target.director().name()));
+        return states.of(director)
+                .endpoint(new EndpointHealth.Address(target.service().service(), target.host(), target.port()));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.usher.gateway.data.director;
+
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/// Deals things out to receivers in turn, each as often as its weight says, and without long runs for one of them.
+/// *Confined to one event loop.*
+public final class WeightedTurns {
+    /// 2^32 divided by the golden ratio, whose multiples spread most evenly over an interval.
+    private static final int GOLDEN_STEP = 0x9e3779b9;
+
+    private int[] weights = {};
+    private int total;
+    private boolean equal = true;
+    private int position;
+
+    /// The point from 0 to below `total` that turn number `position` falls on.
+    public static int pointOf(int position, int total) {
+        return (int) (Integer.toUnsignedLong(position * GOLDEN_STEP) * total >>> Integer.SIZE);
+    }
+
+    /// @param weight at least 1; not asked if there is only one receiver
+    public <T> void setReceivers(List<T> receivers, ToIntFunction<T> weight) {
+        if (weights.length != receivers.size()) {
+            weights = new int[receivers.size()];
+        }
+        total = 0;
+        equal = true;
+        for (int i = 0; i < weights.length; i++) {
+            weights[i] = weights.length == 1 ? 1 : weight.applyAsInt(receivers.get(i));
+            total += weights[i];
+            equal &= weights[i] == weights[0];
+        }
+    }
+
+    /// The index of the receiver whose turn it is.
+    public int next() {
+        position++;
+        if (equal) {
+            position = position > 0 && position < weights.length ? position : 0;
+            return position;
+        }
+        int index = 0;
+        for (int left = pointOf(position, total); left >= weights[index]; index++) {
+            left -= weights[index];
+        }
+        return index;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.usher.gateway.data.director.health;
+
+import dev.usher.foundation.probe.ProbeListener;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbedHealth;
+import dev.usher.foundation.probe.RepeatedCheck;
+import dev.usher.foundation.time.Timers.ScheduledTask;
+import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.EndpointHealth.Ejection;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Lets an ejected endpoint take requests again once `healthy_after` checks of its own port have passed in
+/// a row, in quick succession, and not before [EjectionBackoff] allows it. A proxy without its collector passes those
+/// checks, so an endpoint that cannot hold a connection stays out.
+///
+/// *Thread-safe:* its fields are guarded by its own lock, which is not held while it calls listeners.
+final class EjectedEndpointRecovery implements ProbeListener {
+
+    private static final Duration NEXT_CHECK_DELAY = Duration.ofMillis(20);
+
+    private final EndpointHealth endpoint;
+    private final HealthMonitorDependencies dependencies;
+    private final BiConsumer<EndpointHealth, ProbeResult> onRecovered;
+    private final EjectionBackoff backoff = new EjectionBackoff();
+    private @Nullable Ejection ejection;
+    private @Nullable HealthCheckTargetAndSchedule check;
+    private @Nullable RepeatedCheck running;
+    private @Nullable ScheduledTask nextCheck;
+    private int successesInARow;
+
+    /// @param onRecovered called when the endpoint takes requests again, with the last check's result
+    EjectedEndpointRecovery(
+            EndpointHealth endpoint,
+            HealthMonitorDependencies dependencies,
+            BiConsumer<EndpointHealth, ProbeResult> onRecovered) {
+        this.endpoint = endpoint;
+        this.dependencies = dependencies;
+        this.onRecovered = onRecovered;
+    }
+
+    /// Starts to check the ejected endpoint by `newCheck`. If several event loops report an ejection at
+    /// once, the one in force counts.
+    synchronized void begin(HealthCheckTargetAndSchedule newCheck) {
+        var current = endpoint.ejection();
+        if (current == null) {
+            return;
+        }
+        long nowNanos = dependencies.ticker().nanos();
+        backoff.recordEjection(current.unreachable(), nowNanos);
+        endpoint.setEjectedUntil(nowNanos + backoff.remainingNanos(nowNanos));
+        ejection = current;
+        restart(newCheck);
+    }
+
+    /// Goes on with `newCheck` if that has another target or other TLS settings: the old one may never pass.
+    synchronized void replaceCheck(HealthCheckTargetAndSchedule newCheck) {
+        if (running != null && check != null && !check.target().equals(newCheck.target())) {
+            restart(newCheck);
+        }
+    }
+
+    private void restart(HealthCheckTargetAndSchedule newCheck) {
+        stop();
+        check = newCheck;
+        successesInARow = 0;
+        running = checksByUdp()
+                ? new DirectorUdpPortCheck(endpoint.address(), dependencies.timers(), this)
+                : dependencies
+                        .scheduler()
+                        .start(ejection != null && ejection.http2() ? newCheck.withHttp2Preface() : newCheck, this);
+    }
+
+    private boolean checksByUdp() {
+        return ejection != null && dependencies.transports().checksByUdp(endpoint, ejection);
+    }
+
+    synchronized void stop() {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+        if (nextCheck != null) {
+            nextCheck.cancel();
+            nextCheck = null;
+        }
+    }
+
+    @Override
+    public void onResult(ProbeResult result) {
+        boolean recovered;
+        synchronized (this) {
+            if (running == null || ejection == null || check == null) {
+                return;
+            }
+            if (checksByUdp() != (running instanceof DirectorUdpPortCheck)) {
+                restart(check);
+                return;
+            }
+            successesInARow = result.ok() && endpoint.judge().standing().phase() != CloseJudge.Phase.FAILING
+                    ? successesInARow + 1
+                    : 0;
+            if (successesInARow == 0 || !mayReturn(check)) {
+                return;
+            }
+            stop();
+            recovered = endpoint.endEjection(ejection);
+        }
+        if (recovered) {
+            onRecovered.accept(endpoint, result);
+        }
+    }
+
+    /// Whether the endpoint may return now; otherwise schedules a check for when it might.
+    private boolean mayReturn(HealthCheckTargetAndSchedule activeCheck) {
+        long remainingNanos = backoff.remainingNanos(dependencies.ticker().nanos());
+        boolean enoughSuccesses = successesInARow >= activeCheck.schedule().healthyAfter();
+        if (enoughSuccesses && remainingNanos == 0) {
+            return true;
+        }
+        if (nextCheck != null) {
+            nextCheck.cancel();
+        }
+        nextCheck = dependencies
+                .timers()
+                .after(enoughSuccesses ? Duration.ofNanos(remainingNanos) : NEXT_CHECK_DELAY, this::checkNow);
+        return false;
+    }
+
+    private synchronized void checkNow() {
+        if (running != null) {
+            running.checkNow();
+        }
+    }
+
+    @Override
+    public void onHealthChanged(ProbedHealth health, ProbeResult result) {
+        // Each result counts here, in onResult.
+    }
+}

@@ -1,0 +1,96 @@
+package dev.usher.gateway.data.director.health;
+
+import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.probe.ProbeIntervalAndThresholds;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeTimeouts;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.director.EndpointHealth;
+import java.util.HashMap;
+import java.util.Map;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// Target, timeout and schedule of one Director's health check. *Immutable.*
+///
+/// @param tls for the checks of single services; those without TLS are absent
+/// @param probes false with `check: none`, where `target` only names the Director
+record HealthCheckTargetAndSchedule(
+        ProbeTarget target,
+        ProbeTimeouts timeouts,
+        ProbeIntervalAndThresholds schedule,
+        Map<ServiceName, HealthCheckTls> tls,
+        boolean probes) {
+
+    /// The check that `cluster` defines for `director`; null when the Director does not have the service to check.
+    ///
+    /// @param clientCertificate for Directors that ask for a certificate; null for none
+    static @Nullable HealthCheckTargetAndSchedule checkFor(
+            Cluster cluster, Director director, @Nullable X509ExtendedKeyManager clientCertificate) {
+        var parameters = cluster.health();
+        var port = director.services().get(parameters.service());
+        if (port == null) {
+            return null;
+        }
+        var tls = new HashMap<ServiceName, HealthCheckTls>();
+        for (var service : director.services().keySet()) {
+            var serviceTls = cluster.service(service).tls();
+            if (serviceTls != null) {
+                tls.put(service, new HealthCheckTls(serviceTls, clientCertificate));
+            }
+        }
+        var ownTls = tls.get(parameters.service());
+        var checked = cluster.service(parameters.service());
+        var headers = checked.headers().ofHealthChecks();
+        var host = checked.hostFor(director.address(), port);
+        var target = switch (parameters.check()) {
+            case HTTP -> new ProbeTarget.Http(director.address(), port, parameters.path(), ownTls, headers, host);
+            case TCP, NONE -> new ProbeTarget.Tcp(director.address(), port, ownTls);
+            case GRPC -> new ProbeTarget.Grpc(director.address(), port, ownTls, headers, host);
+        };
+        var schedule = new ProbeIntervalAndThresholds(
+                parameters.interval(), parameters.healthyAfter(), parameters.unhealthyAfter());
+        var timeouts = new ProbeTimeouts(parameters.timeout(), parameters.silenceTimeout());
+        return new HealthCheckTargetAndSchedule(
+                target, timeouts, schedule, Map.copyOf(tls), parameters.check() != HealthSettings.CheckKind.NONE);
+    }
+
+    /// Whether both check the same host and port, so that a result of one holds for the other.
+    boolean hasSameTarget(HealthCheckTargetAndSchedule other) {
+        return target.port() == other.target.port() && target.host().equals(other.target.host());
+    }
+
+    /// Whether it checks the port of the service at `address`.
+    boolean targets(EndpointHealth.Address address) {
+        return probes && target.port() == address.port() && target.host().equals(address.host());
+    }
+
+    /// The check of one service's port, on the same schedule: this one if it checks that port, else whether
+    /// the port accepts connections, with a TLS handshake if requests to it need one.
+    HealthCheckTargetAndSchedule checkFor(EndpointHealth.Address address) {
+        return targets(address)
+                ? this
+                : new HealthCheckTargetAndSchedule(
+                        new ProbeTarget.Tcp(address.host(), address.port(), tls.get(address.service())),
+                        timeouts,
+                        schedule,
+                        tls,
+                        true);
+    }
+
+    /// The same, but a check that only connects also waits for an answer to the preface of HTTP/2.
+    HealthCheckTargetAndSchedule withHttp2Preface() {
+        return target instanceof ProbeTarget.Tcp(var host, var port, var ownTls)
+                ? new HealthCheckTargetAndSchedule(
+                        new ProbeTarget.Http2(host, port, ownTls), timeouts, schedule, tls, probes)
+                : this;
+    }
+
+    /// The target, as in `10.0.0.11:8080`.
+    String hostAndPort() {
+        return HostAndPort.format(target.host(), target.port());
+    }
+}

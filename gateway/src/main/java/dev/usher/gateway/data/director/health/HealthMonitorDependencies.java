@@ -1,0 +1,23 @@
+package dev.usher.gateway.data.director.health;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import java.util.function.BiConsumer;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// Dependencies that the health monitors of all Directors share.
+///
+/// @param onChange called when the health of a Director or of one of its endpoints has changed
+/// @param onDown cuts the exchanges in flight at a Director that was found down
+/// @param clientCertificate for Directors that ask for a certificate; null for none
+record HealthMonitorDependencies(
+        HealthCheckScheduler scheduler,
+        ServiceTransports transports,
+        Runnable onChange,
+        Ticker ticker,
+        Timers timers,
+        BiConsumer<DirectorRuntimeState, RejectionCause> onDown,
+        @Nullable X509ExtendedKeyManager clientCertificate) {}

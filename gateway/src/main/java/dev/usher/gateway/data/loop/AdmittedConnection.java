@@ -1,0 +1,40 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.net.PresentedCertificate;
+import org.jspecify.annotations.Nullable;
+
+/// A connection that an HTTP or TCP listener has admitted, once its client's address is known. *Confined to one event
+/// loop.*
+///
+/// @param setup the settings that it began with
+/// @param peer the address at the other end of the socket
+/// @param client the peer, or the address in its PROXY header
+public record AdmittedConnection(
+        ListenerContext listener,
+        AppliedListenerSettings setup,
+        IpAddress peer,
+        IpAddress client,
+        PresentedCertificate certificate) {
+
+    public static AdmittedConnection of(ListenerContext listener, IpAddress peer, IpAddress client) {
+        var setup = listener.setup();
+        return new AdmittedConnection(listener, setup, peer, client, new PresentedCertificate(setup.clientVerifier()));
+    }
+
+    /// Whether the client's address is from a proxy that is no longer in `proxy_protocol.accept_from`.
+    public boolean hasUnlistedProxy() {
+        return !client.equals(peer) && !listener.sendsProxyHeaders(peer);
+    }
+
+    /// Counts and logs that the gateway closed the connection outside an exchange.
+    public void recordRejection(StageResult.Rejected<?> rejected, @Nullable String detail) {
+        listener.recordRejection(peer, client, rejected, setup.certificates() != null, detail);
+    }
+
+    public void recordRejection(RejectionCause cause, @Nullable String detail) {
+        recordRejection(new StageResult.Rejected<>(cause), detail);
+    }
+}

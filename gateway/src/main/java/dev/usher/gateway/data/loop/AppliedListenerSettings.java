@@ -1,0 +1,39 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerReload;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.data.net.ClientCertificateVerifier;
+import dev.usher.gateway.data.net.ReloadableCertificates;
+import dev.usher.gateway.data.policy.ListenerRateLimiters;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of a listener at one time, with what was made from them. A connection keeps the one that it began
+/// with. *Immutable,* except for the state of certificates and rate limits.
+///
+/// @param certificates null if the gateway does not terminate TLS
+/// @param generation grows with each change that open HTTP connections cannot follow
+public record AppliedListenerSettings(
+        ListenerSettings settings,
+        @Nullable ReloadableCertificates certificates,
+        ListenerRateLimiters rates,
+        int generation) {
+
+    AppliedListenerSettings(ListenerSettings settings, @Nullable ReloadableCertificates certificates) {
+        this(settings, certificates, new ListenerRateLimiters(settings.limits().rates()), 0);
+    }
+
+    AppliedListenerSettings replacedBy(ListenerSettings next, @Nullable ReloadableCertificates nextCertificates) {
+        var nextRates = next.limits().rates();
+        return new AppliedListenerSettings(
+                next,
+                nextCertificates,
+                nextRates.equals(settings.limits().rates()) ? rates : new ListenerRateLimiters(nextRates),
+                settings.reloadTo(next) == ListenerReload.AT_ONCE ? generation : generation + 1);
+    }
+
+    /// Null if clients are not asked for a certificate.
+    @Nullable
+    ClientCertificateVerifier clientVerifier() {
+        return certificates == null ? null : certificates.clientVerifier();
+    }
+}

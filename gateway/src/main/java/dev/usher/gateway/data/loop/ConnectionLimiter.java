@@ -1,0 +1,91 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Counts a listener's connections, in total and for each source address, against its limits. Requests that share a
+/// connection at the same time count like connections, as they cost as much. *Thread-safe.*
+public final class ConnectionLimiter {
+
+    private volatile ListenerLimits limits;
+    private final Predicate<IpAddress> isProxy;
+    private final AtomicInteger total = new AtomicInteger();
+    private final ConcurrentHashMap<IpAddress, Integer> bySource = new ConcurrentHashMap<>();
+
+    /// @param isProxy whether an address is exempt from the limit for each source, as the addresses that it forwards
+    ///     are counted instead
+    public ConnectionLimiter(ListenerLimits limits, Predicate<IpAddress> isProxy) {
+        this.limits = limits;
+        this.isProxy = isProxy;
+    }
+
+    /// What is above the new limits stays.
+    public void setLimits(ListenerLimits next) {
+        limits = next;
+    }
+
+    /// Adds one if the limits allow it.
+    ///
+    /// @return null, or which limit is reached
+    public @Nullable RejectionCause tryAdd(IpAddress source) {
+        var cause = reachedLimit(source);
+        if (cause == null) {
+            add(source);
+        }
+        return cause;
+    }
+
+    /// What [#tryAdd] would return.
+    public @Nullable RejectionCause reachedLimit(IpAddress source) {
+        if (total.get() >= limits.connections()) {
+            return RejectionCause.CONNECTION_LIMIT;
+        }
+        return isFull(source) ? RejectionCause.SOURCE_LIMIT : null;
+    }
+
+    /// Adds one whatever the limits say.
+    public void add(IpAddress source) {
+        total.incrementAndGet();
+        bySource.merge(source, 1, Integer::sum);
+    }
+
+    public void remove(IpAddress source, int count) {
+        total.addAndGet(-count);
+        removeFromSource(source, count);
+    }
+
+    /// Counts a connection that was added for a proxy also for the address that the proxy forwards.
+    ///
+    /// @return null, or that the limit for this address is reached
+    public @Nullable RejectionCause tryAddForwarded(IpAddress source) {
+        if (isFull(source)) {
+            return RejectionCause.SOURCE_LIMIT;
+        }
+        bySource.merge(source, 1, Integer::sum);
+        return null;
+    }
+
+    public void removeForwarded(IpAddress source) {
+        removeFromSource(source, 1);
+    }
+
+    /// Whether the total, or the count of `source`, is within a tenth of its limit.
+    public boolean isNearlyFull(IpAddress source) {
+        return total.get() >= limits.connections() - limits.connections() / 10
+                || bySource.getOrDefault(source, 0)
+                        >= limits.connectionsPerSource() - limits.connectionsPerSource() / 10;
+    }
+
+    private boolean isFull(IpAddress source) {
+        return bySource.getOrDefault(source, 0) >= limits.connectionsPerSource() && !isProxy.test(source);
+    }
+
+    private void removeFromSource(IpAddress source, int count) {
+        bySource.computeIfPresent(source, (_, before) -> before <= count ? null : before - count);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.director.DirectorStateRegistry;
+import dev.usher.gateway.data.director.EndpointFailureListener;
+import dev.usher.gateway.data.director.FallbackSwitch;
+import dev.usher.gateway.data.observability.AccessLog;
+import dev.usher.gateway.data.observability.GatewayMeters;
+import java.util.Map;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// What all event loops of the data plane share; each component is thread-safe.
+///
+/// @param endpointObserver is notified of endpoints that live traffic found failing or that were ejected
+/// @param clientCertificate has what Directors get that ask for a certificate; null for none
+public record DataPlaneDependencies(
+        SnapshotHolder snapshots,
+        DirectorStateRegistry directorStates,
+        GatewayMeters meters,
+        AccessLog accessLog,
+        Ticker ticker,
+        EndpointFailureListener endpointObserver,
+        @Nullable X509ExtendedKeyManager clientCertificate,
+        DataPlaneOptions options) {
+
+    public Map<FallbackSwitch.Services, FallbackSwitch> fallbacks() {
+        return meters.fallbacks;
+    }
+
+    /// Whether finished exchanges are logged.
+    @SuppressWarnings("ReferenceEquality")
+    public boolean accessLogEnabled() {
+        return accessLog != AccessLog.DISABLED;
+    }
+
+    /// Whether anything reads the [AccessLogEntry] of an exchange.
+    public boolean recordsExchanges() {
+        return accessLogEnabled() || options.explainHistory() > 0 || options.tracer() != null;
+    }
+}

@@ -1,0 +1,21 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
+import dev.usher.gateway.data.delivery.spool.SpoolOwner;
+import dev.usher.gateway.data.observability.RequestTracer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of the gateway process that the data plane follows.
+///
+/// @param heapExceedsPercent whether more of the heap than that is in use; may block
+/// @param explainHistory how many refusals are remembered, and how many other exchanges by each event loop
+/// @param tracer null without tracing
+/// @param checksHold whether syslog Directors must hold an empty connection; false where no health is checked
+public record DataPlaneOptions(
+        LoadSheddingSettings loadShedding,
+        IntPredicate heapExceedsPercent,
+        int explainHistory,
+        @Nullable RequestTracer tracer,
+        SpoolOwner spoolOwner,
+        boolean checksHold) {}

@@ -1,0 +1,67 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Where a listener sent before a reload changed its way to the Directors from UDP to TCP, or back. Any other port is
+/// meant for the successor's protocol, and datagrams to a TCP port can vanish without an error. *Thread-safe.*
+final class FormerTargets {
+    final ListenerPolicy policy;
+
+    private final ConfigurationSnapshot before;
+    private volatile Comparison last;
+
+    private record Comparison(long version, boolean unchanged) {}
+
+    FormerTargets(ListenerPolicy policy, ConfigurationSnapshot before) {
+        this.policy = policy;
+        this.before = before;
+        this.last = new Comparison(before.version(), true);
+    }
+
+    /// Whether a new port of one of the services of `removed` may be meant for the other of UDP and TCP. If no listener
+    /// uses the service any more, only TCP may try such a port, because a connection shows the mistake.
+    static boolean mayChangeTransport(ListenerSettings removed, List<ListenerSettings> next) {
+        boolean udp = removed.protocol().sendsDatagrams();
+        return RoutingRule.servicesOf(removed.routes()).stream().anyMatch(service -> {
+            var transports = next.stream()
+                    .filter(listener ->
+                            RoutingRule.servicesOf(listener.routes()).contains(service))
+                    .map(listener -> listener.protocol().sendsDatagrams())
+                    .toList();
+            return transports.isEmpty() ? udp : !transports.contains(udp);
+        });
+    }
+
+    /// Whether `snapshot` has all the targets, with the same ports.
+    boolean areUnchangedIn(ConfigurationSnapshot snapshot) {
+        var comparison = last;
+        if (comparison.version != snapshot.version()) {
+            comparison = new Comparison(
+                    snapshot.version(),
+                    RoutingRule.servicesOf(policy.routes()).stream()
+                            .allMatch(target -> Objects.equals(ports(before, target), ports(snapshot, target))));
+            last = comparison;
+        }
+        return comparison.unchanged;
+    }
+
+    /// Null if the cluster is missing or disabled.
+    private static @Nullable Set<Integer> ports(ConfigurationSnapshot snapshot, ServiceTarget target) {
+        var cluster = snapshot.cluster(target.cluster());
+        return cluster == null || !cluster.enabled()
+                ? null
+                : cluster.directors().stream()
+                        .map(director -> director.services().get(target.service()))
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet());
+    }
+}

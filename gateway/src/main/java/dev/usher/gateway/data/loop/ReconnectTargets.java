@@ -1,0 +1,85 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.data.director.ClusterBalancingState;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The Directors that the successors of moved streams go to. The balancing policy would send most of them back to
+/// where they came from.
+///
+/// *Thread-safe:* each queue is used under its key's lock in the map. Bounded by the moves that have not
+/// expired.
+public final class ReconnectTargets {
+    private final ConcurrentHashMap<Key, ArrayDeque<Target>> targets = new ConcurrentHashMap<>();
+
+    /// @param path tells streams from short requests; empty for WebSockets
+    private record Key(ClusterName cluster, ServiceName service, String path) {
+        static Key ofTcp(RoutedExchange routed) {
+            return new Key(routed.cluster().name(), routed.service(), "tcp");
+        }
+
+        static Key of(RoutedExchange routed, HttpHead head) {
+            return new Key(routed.cluster().name(), routed.service(), head.isWebSocketUpgrade() ? "" : head.path());
+        }
+    }
+
+    private record Target(DirectorRuntimeState director, long sinceNanos) {}
+
+    /// Sends the next exchange that is like `moved` to `director`.
+    public void add(RelayedExchange moved, DirectorRuntimeState director, long now) {
+        add(Key.of(moved.authenticated().routed(), moved.requestHead()), director, now);
+    }
+
+    /// Sends the next TCP connection without framing that is routed like `closed` to `director`.
+    public void addForTcp(RoutedExchange closed, DirectorRuntimeState director, long now) {
+        add(Key.ofTcp(closed), director, now);
+    }
+
+    private void add(Key key, DirectorRuntimeState director, long now) {
+        targets.compute(key, (_, existing) -> {
+            var queue = existing == null ? new ArrayDeque<Target>() : existing;
+            queue.add(new Target(director, now));
+            return queue;
+        });
+    }
+
+    /// The target of `request` as a bit set of indexes; 0 if it has none.
+    ///
+    /// @param take whether the request is real, and so uses the target up
+    public long find(RoutedExchange routed, HttpHead request, ClusterBalancingState cluster, boolean take) {
+        if (targets.isEmpty() || !request.mayBecomeStream()) {
+            return 0;
+        }
+        return find(Key.of(routed, request), cluster, take);
+    }
+
+    long takeForTcp(RoutedExchange routed, ClusterBalancingState cluster) {
+        return targets.isEmpty() ? 0 : find(Key.ofTcp(routed), cluster, true);
+    }
+
+    private long find(Key key, ClusterBalancingState cluster, boolean take) {
+        var taken = new ArrayList<DirectorRuntimeState>();
+        targets.computeIfPresent(key, (_, queue) -> {
+            taken.add((take ? queue.remove() : queue.element()).director());
+            return queue.isEmpty() ? null : queue;
+        });
+        return cluster.bitsOf(taken);
+    }
+
+    /// Forgets the targets of Agents that did not come back to this gateway.
+    public void expire(long addedBeforeNanos) {
+        for (var key : targets.keySet()) {
+            targets.computeIfPresent(key, (_, queue) -> {
+                queue.removeIf(target -> addedBeforeNanos - target.sinceNanos() > 0);
+                return queue.isEmpty() ? null : queue;
+            });
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// One selector for each route of a UDP socket. A route keeps its selector while its `match` stays the same, so that
+/// waiting datagrams follow a new target, but never that of another route. *Confined to one event loop.*
+public final class RouteSelectors {
+    private final EventLoopClusters clusters;
+    private final ListenerProtocol protocol;
+    private final Predicate<ConfigurationSnapshot> mayUseDirectors;
+    private List<RoutingRule> routes = List.of();
+    private Map<Integer, ServiceDirectorSelector> byIndex = new HashMap<>();
+
+    public RouteSelectors(
+            EventLoopClusters clusters, ListenerProtocol protocol, Predicate<ConfigurationSnapshot> mayUseDirectors) {
+        this.clusters = clusters;
+        this.protocol = protocol;
+        this.mayUseDirectors = mayUseDirectors;
+    }
+
+    /// The selector of the route of `exchange`, which selects from its cluster from now on.
+    @SuppressWarnings("ReferenceEquality") // Unchanged routes are the same list in the next snapshot.
+    public ServiceDirectorSelector of(AuthenticatedExchange exchange) {
+        var routed = exchange.routed();
+        if (routed.listener().routes() != routes) {
+            renumber(routed.listener().routes());
+        }
+        var selector = byIndex.computeIfAbsent(
+                routed.route(), _ -> new ServiceDirectorSelector(clusters, exchange, protocol, mayUseDirectors));
+        selector.reroute(exchange);
+        return selector;
+    }
+
+    private void renumber(List<RoutingRule> next) {
+        var matches = next.stream().map(RoutingRule::match).toList();
+        var kept = new HashMap<Integer, ServiceDirectorSelector>();
+        byIndex.forEach(
+                (index, selector) -> kept.put(matches.indexOf(routes.get(index).match()), selector));
+        kept.remove(-1);
+        byIndex = kept;
+        routes = next;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.loop.ClusterConnectionPools.ServicePools;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
+import dev.usher.gateway.data.relay.http.traces.TraceDirectors;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The Directors of an event loop's services, for the parts of trace exports. *Confined to one event loop.*
+///
+/// @param reports is told of the Directors' failures
+record ServiceTraceDirectors(
+        EventLoopClusters clusters,
+        ListenerTimeouts timeouts,
+        RequestDispatcher reports,
+        BiConsumer<HttpExchange, @Nullable DirectorRuntimeState> connector)
+        implements TraceDirectors {
+
+    @Override
+    public @Nullable Ranking rank(RoutedExchange routed, List<DirectorRuntimeState> failed) {
+        var service = clusters.service(routed);
+        long owners = service == null
+                ? 0
+                : service.rotation().traceOwners()
+                        & ~service.rotation().cluster().bitsOf(failed);
+        return service == null || owners == 0
+                ? null
+                : new ServiceRanking(
+                        service,
+                        owners,
+                        service.rotation().cluster().cluster().balancing().splitsTraces());
+    }
+
+    @Override
+    public RequestDispatcher dispatcherFor(@Nullable DirectorRuntimeState owner, Consumer<Runnable> onFailure) {
+        return new RequestDispatcher() {
+            @Override
+            public void connectUpstream(HttpExchange part) {
+                connector.accept(part, owner);
+            }
+
+            @Override
+            public boolean tryWithdrawRetry(HttpExchange part) {
+                return false;
+            }
+
+            @Override
+            public void onDirectorFailure(InFlightSlot slot, String reason) {
+                onFailure.accept(() -> reports.onDirectorFailure(slot, reason));
+            }
+
+            @Override
+            public void onRefusalOfSendersHost(HttpExchange part, int status) {
+                reports.onRefusalOfSendersHost(part, status);
+            }
+        };
+    }
+
+    /// @param splits false for a fallback that takes whole exports
+    private record ServiceRanking(ServicePools service, long owners, boolean splits) implements Ranking {
+        @Override
+        public int directorOf(long idHigh, long idLow) {
+            return splits ? service.picker().traceOwner(idHigh, idLow, owners) : 0;
+        }
+
+        @Override
+        public @Nullable DirectorRuntimeState director(int index) {
+            return splits ? service.rotation().cluster().directorState(index) : null;
+        }
+
+        @Override
+        public List<DirectorRuntimeState> directors() {
+            return IntStream.range(0, Long.SIZE)
+                    .filter(index -> (owners >>> index & 1) != 0)
+                    .mapToObj(service.rotation().cluster()::directorState)
+                    .toList();
+        }
+    }
+}

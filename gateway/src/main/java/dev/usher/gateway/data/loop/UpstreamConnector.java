@@ -1,0 +1,194 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.config.listener.ListenerTimeouts;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.loop.ClusterConnectionPools.ServicePools;
+import dev.usher.gateway.data.relay.http.exchange.DirectorStream;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.http.traces.SplitQueue;
+import dev.usher.gateway.data.relay.http.traces.TraceExport;
+import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Picks a Director for an exchange and connects to it; tries the next Director if one cannot be reached.
+///
+/// *Confined to one event loop.*
+public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCallback {
+
+    private final EventLoopClusters clusters;
+    private final ListenerTimeouts timeouts;
+    private final HttpExchange exchange;
+
+    /// Null for a part of a trace export, which is not split again and does not count as a request.
+    private final @Nullable SplitQueue splits;
+
+    /// The only Director that may get a part; null for any.
+    private @Nullable DirectorRuntimeState owner;
+
+    private @Nullable InFlightSlot slot;
+    private @Nullable RejectionCause failure;
+
+    public UpstreamConnector(
+            EventLoopClusters clusters, @Nullable SplitQueue splits, ListenerTimeouts timeouts, HttpExchange exchange) {
+        this.clusters = clusters;
+        this.splits = splits;
+        this.timeouts = timeouts;
+        this.exchange = exchange;
+    }
+
+    /// Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or later.
+    public void tryNextDirector() {
+        var routed = exchange.authenticated().routed();
+        var cluster = clusters.cluster(routed.cluster());
+        if (cluster == null) {
+            exchange.reject(RejectionCause.CLUSTER_DISABLED);
+            return;
+        }
+        var balancing = cluster.balancingState();
+        if (splits != null && !exchange.triedDirectors().any()) {
+            balancing.retryBudget().deposit();
+            exchange.summary().countStart(cluster.traffic, exchange.requestHead());
+        }
+        var service = cluster.findService(routed.service());
+        if (splits != null
+                && service != null
+                && balancing.cluster().balancing().splitsTraces()
+                && TraceExport.isExport(exchange.authenticated(), exchange.requestHead())) {
+            split(splits, service.rotation().traceOwners() == 0 ? cluster.noDirectorCause(null) : null);
+            return;
+        }
+        boolean http2 = service != null && service.usesHttp2(exchange.requestHead());
+        boolean unusual = http2 && exchange.isUnusual();
+        int index = service == null ? -1 : choose(service, unusual);
+        if (service == null || index < 0) {
+            fallBackOrReject(orEarlierFailure(cluster.noDirectorCause(
+                    service == null ? null : exchange.summary().choice())));
+            return;
+        }
+        if (exchange.triedDirectors().any()) {
+            exchange.summary().countRetry();
+        }
+        exchange.triedDirectors().add(index);
+        exchange.requestHead().directorHost = service.hosts()[index];
+        exchange.summary().recordLatencyIn(service.poolsOf(index).latency);
+        slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
+        service.poolsOf(index).pool(http2, unusual).connect(timeouts.connect(), this);
+    }
+
+    /// @param noDirector why no Director can take traces; null if one can
+    private void split(SplitQueue queue, @Nullable RejectionCause noDirector) {
+        if (noDirector != null) {
+            exchange.reject(noDirector);
+            return;
+        }
+        var directors =
+                new ServiceTraceDirectors(clusters, timeouts, exchange.stages().dispatcher(), this::connectPart);
+        TraceExport.start(exchange, directors, queue);
+    }
+
+    private void connectPart(HttpExchange part, @Nullable DirectorRuntimeState partOwner) {
+        var connector = new UpstreamConnector(clusters, null, timeouts, part);
+        connector.owner = partOwner;
+        connector.tryNextDirector();
+    }
+
+    /// A Director that did not fail, but could not take the request, is picked again only if there is no other.
+    private int choose(ServicePools service, boolean unusual) {
+        var tried = exchange.triedDirectors();
+        tried.reindex(service.rotation().cluster());
+        var request = exchange.requestHead();
+        var query = service.query(exchange.authenticated(), request, unusual)
+                .tried(tried.all() & ~tried.selectableAgain(), tried.selectableAgain());
+        if (owner != null) {
+            query.tracePart(service.rotation().cluster().bitsOf(List.of(owner)));
+        } else if (!tried.any()) {
+            var routed = exchange.authenticated().routed();
+            query.reconnectingTo(clusters.reconnectTargets.find(
+                    routed, request, service.rotation().cluster(), true));
+        }
+        exchange.compareAnswerBy(service.endpoints().peers, owner == null ? query.bindingKey() : 0);
+        var choice = service.picker().choose(query);
+        exchange.summary().setChoice(choice);
+        return choice.picked();
+    }
+
+    /// The requests that discover an outage go to the fallback before its switch is active.
+    private void fallBackOrReject(RejectionCause cause) {
+        if (cause.directorFailed() && hasTriedAll() && exchange.tryFallBack()) {
+            tryNextDirector();
+        } else {
+            exchange.reject(cause);
+        }
+    }
+
+    private boolean hasTriedAll() {
+        var service = clusters.service(exchange.authenticated().routed());
+        if (service == null) {
+            return true;
+        }
+        var tried = exchange.triedDirectors();
+        tried.reindex(service.rotation().cluster());
+        return (service.rotation().inRotation() & ~tried.all()) == 0;
+    }
+
+    private RejectionCause orEarlierFailure(RejectionCause cause) {
+        if (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
+            return cause;
+        }
+        if (failure != null) {
+            return failure;
+        }
+        if (exchange.triedDirectors().any()) {
+            return RejectionCause.DIRECTOR_RESET;
+        }
+
+        if (cause == RejectionCause.OVERLOADED) {
+            exchange.summary().setDetail("every available Director has circuit_breaker.max_in_flight exchanges");
+        }
+        return cause;
+    }
+
+    @Override
+    public void onConnected(DirectorStream stream) {
+        try {
+            exchange.onConnected(stream, Objects.requireNonNull(slot));
+        } catch (RuntimeException | OutOfMemoryError error) {
+            // The caller is a Netty future, which would only log the error.
+            exchange.onInternalError(error);
+        }
+    }
+
+    @Override
+    public void onConnectFailure(ConnectFailure connectFailure) {
+        var failedSlot = Objects.requireNonNull(slot);
+        var cause = connectFailure.cause();
+        var reason = connectFailure.reason();
+        slot = null;
+        failedSlot.release(cause.directorFailed());
+        if (cause.directorFailed()) {
+            clusters.recordConnectFailure(failedSlot.endpoint(), connectFailure);
+        }
+        if (!exchange.isLive()) {
+            return;
+        }
+        if (cause == RejectionCause.OVERLOADED) {
+            failure = failure == null ? cause : failure;
+        } else {
+            failure = cause;
+            exchange.summary().connectFailed(failedSlot.director(), reason);
+            if (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
+                clusters.logWithoutHttp2(failedSlot.endpoint(), reason);
+            }
+            if (owner != null || !clusters.tryWithdrawRetry(exchange)) {
+                fallBackOrReject(failure);
+                return;
+            }
+        }
+        tryNextDirector();
+    }
+}

@@ -1,0 +1,187 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.address.HostLookup;
+import dev.usher.gateway.core.snapshot.DirectorTls;
+import dev.usher.gateway.data.count.LatencyHistogram;
+import dev.usher.gateway.data.count.TrafficSample;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.net.ClientTlsContexts;
+import dev.usher.gateway.data.net.ProcessFiles;
+import dev.usher.gateway.data.relay.http.HttpRelay;
+import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// The connection pools of one event loop for the ports of all Directors. *Confined to its event loop,* except the
+/// constructor.
+public final class UpstreamPools {
+
+    /// Below the keep-alive timeouts of common servers (5 s and more), so that Directors seldom close
+    /// first.
+    private static final Duration HTTP1_IDLE = Duration.ofSeconds(4);
+
+    /// Longer, as a server that closes an HTTP/2 connection tells which requests it has not processed.
+    private static final Duration HTTP2_IDLE = Duration.ofSeconds(60);
+
+    private final HttpRelay http;
+    private final Bootstrap bootstrap;
+    private final @Nullable KeyManager clientCertificate;
+    private final UpstreamConnectionPool.Limits http1Limits;
+    private final UpstreamConnectionPool.Limits http2Limits;
+    private final Map<PoolKey, EndpointPools> pools = new HashMap<>();
+    private final Map<DirectorTls, ClientTlsContexts> tlsContexts = new HashMap<>();
+
+    /// Pools of the snapshot that is being applied.
+    private final Set<PoolKey> used = new HashSet<>();
+
+    private record PoolKey(
+            DirectorRuntimeState director,
+            String host,
+            int port,
+            @Nullable DirectorTls tls) {}
+
+    /// The connections to one Director's port, which may speak both protocols, and the latency of their responses.
+    final class EndpointPools {
+        final UpstreamEndpoint endpoint;
+        final LatencyHistogram latency = new LatencyHistogram();
+        private final AtomicBoolean hasSpokenHttp2;
+        private UpstreamConnectionPool http1;
+        private UpstreamConnectionPool http2;
+        private UpstreamConnectionPool unusualHttp2;
+
+        private EndpointPools(UpstreamEndpoint endpoint, AtomicBoolean hasSpokenHttp2) {
+            this.hasSpokenHttp2 = hasSpokenHttp2;
+            this.endpoint = endpoint;
+            createPools();
+        }
+
+        private void createPools() {
+            http1 = http.newHttp1Pool(endpoint, http1Limits);
+            http2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
+            unusualHttp2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
+        }
+
+        /// After a change of address, exchanges in flight finish on their connections, and further ones get new pools.
+        private void followAddress() {
+            if (endpoint.markOutdatedConnections()) {
+                forEach(UpstreamConnectionPool::closeWhenReleased);
+                createPools();
+            }
+        }
+
+        UpstreamConnectionPool pool(boolean usesHttp2, boolean unusualRequest) {
+            if (!usesHttp2) {
+                return http1;
+            }
+            return unusualRequest ? unusualHttp2 : http2;
+        }
+
+        private void forEach(Consumer<UpstreamConnectionPool> action) {
+            action.accept(http1);
+            action.accept(http2);
+            action.accept(unusualHttp2);
+        }
+    }
+
+    public UpstreamPools(
+            HttpRelay http,
+            NettyResources netty,
+            @Nullable KeyManager clientCertificate,
+            EventLoop eventLoop,
+            int eventLoopCount) {
+        this.http = http;
+        this.clientCertificate = clientCertificate;
+        this.bootstrap = UpstreamEndpoint.withSocketOptions(new Bootstrap()
+                .group(eventLoop)
+                .channelFactory(ProcessFiles.sparingReserve(netty.channelFactory()))
+                .disableResolver());
+        int connections = Math.max(1, netty.connectionsPerDirector() / eventLoopCount);
+        this.http1Limits = new UpstreamConnectionPool.Limits(connections, HTTP1_IDLE);
+        this.http2Limits = new UpstreamConnectionPool.Limits(connections, HTTP2_IDLE);
+    }
+
+    /// Finds or creates the pools of one port.
+    ///
+    /// @param tls null for plain connections
+    EndpointPools poolsOf(EndpointHealth endpoint, @Nullable DirectorTls tls) {
+        var key = new PoolKey(
+                endpoint.director(),
+                endpoint.address().host(),
+                endpoint.address().port(),
+                tls);
+        used.add(key);
+        return pools.computeIfAbsent(key, _ -> create(key, endpoint.hasSpokenHttp2));
+    }
+
+    private EndpointPools create(PoolKey key, AtomicBoolean hasSpokenHttp2) {
+        return new EndpointPools(
+                new UpstreamEndpoint(bootstrap, HostLookup.of(key.host), key.port, tlsHandlers(key.tls, key.host)),
+                hasSpokenHttp2);
+    }
+
+    private UpstreamEndpoint.@Nullable TlsHandlerFactory tlsHandlers(@Nullable DirectorTls tls, String host) {
+        if (tls == null) {
+            return null;
+        }
+        var contexts = tlsContexts.computeIfAbsent(tls, key -> new ClientTlsContexts(key, clientCertificate));
+        return (allocator, protocol) -> contexts.newHandler(allocator, protocol, host);
+    }
+
+    /// Closes the pools for which [#poolsOf] was not called since the last time.
+    void closeUnused() {
+        pools.entrySet().removeIf(entry -> {
+            boolean unused = !used.contains(entry.getKey());
+            if (unused) {
+                entry.getValue().forEach(UpstreamConnectionPool::closeWhenReleased);
+            }
+            return unused;
+        });
+        used.clear();
+        tlsContexts.entrySet().removeIf(entry -> {
+            boolean unused = pools.keySet().stream().noneMatch(key -> Objects.equals(entry.getKey(), key.tls));
+            if (unused) {
+                entry.getValue().close();
+            }
+            return unused;
+        });
+    }
+
+    /// Closes the connections to `director` that no exchange uses.
+    public void closeIdle(DirectorRuntimeState director) {
+        pools.forEach((key, pool) -> {
+            if (key.director.equals(director)) {
+                pool.forEach(UpstreamConnectionPool::closeIdle);
+            }
+        });
+    }
+
+    /// Adds the open connections, and the latencies since the previous call.
+    void addTo(TrafficSample sample) {
+        pools.forEach((key, pool) -> {
+            int connections = pool.http1.connections() + pool.http2.connections() + pool.unusualHttp2.connections();
+            if (connections > 0 || !pool.latency.isEmpty()) {
+                var measured = sample.of(key.director);
+                measured.connections += connections;
+                pool.latency.moveTo(measured.latency);
+            }
+        });
+    }
+
+    /// Closes connections that have been idle for too long, or lead to an earlier address of their Director.
+    public void closeExpired() {
+        pools.values().forEach(EndpointPools::followAddress);
+        pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));
+    }
+}

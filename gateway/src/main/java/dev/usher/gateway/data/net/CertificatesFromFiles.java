@@ -1,0 +1,26 @@
+package dev.usher.gateway.data.net;
+
+import dev.usher.foundation.pem.ValidityPeriod;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// Certificates that can be loaded again from their files while they are in use.
+public interface CertificatesFromFiles {
+
+    /// The files to watch for changes.
+    List<Path> files();
+
+    /// The certificates in use.
+    List<ServedCertificate> served();
+
+    /// For the file of authorities that clients are verified with, if there is one: that of the last to expire.
+    default Map<Path, ValidityPeriod> authorityValidity() {
+        return Map.of();
+    }
+
+    /// Loads all files again and uses their certificates for new connections.
+    ///
+    /// @throws CertificateLoadException with all problems; then nothing has changed
+    void reload() throws CertificateLoadException;
+}

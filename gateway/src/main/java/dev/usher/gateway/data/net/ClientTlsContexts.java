@@ -1,0 +1,81 @@
+package dev.usher.gateway.data.net;
+
+import dev.usher.gateway.core.snapshot.DirectorTls;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.OpenSslContextOption;
+import io.netty.handler.ssl.OpenSslSessionContext;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.util.ReferenceCountUtil;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// BoringSSL contexts for connections to Directors, one for each protocol that is negotiated. *Confined to one event
+/// loop.*
+public final class ClientTlsContexts implements AutoCloseable {
+
+    /// Checking a chain of certificates takes a millisecond, the first time far more: too long for an event loop.
+    private static final Executor CERTIFICATE_CHECKS =
+            task -> Thread.ofVirtual().start(task);
+
+    private final DirectorTls tls;
+    private final @Nullable KeyManager clientCertificate;
+    private final Map<String, SslContext> contexts = new HashMap<>();
+
+    /// @param clientCertificate for Directors that ask for one; null if there is none
+    public ClientTlsContexts(DirectorTls tls, @Nullable KeyManager clientCertificate) {
+        this.tls = tls;
+        this.clientCertificate = clientCertificate;
+    }
+
+    /// Creates the TLS handler of a new connection, which verifies the Director's certificate and its name.
+    ///
+    /// @param protocol for ALPN; empty for none
+    /// @param address of the Director
+    public SslHandler newHandler(ByteBufAllocator allocator, String protocol, String address) {
+        var context = contexts.computeIfAbsent(protocol, this::create);
+        return context.newHandler(allocator, tls.serverName(address), -1, CERTIFICATE_CHECKS);
+    }
+
+    private SslContext create(String protocol) {
+        try {
+            var builder = SslContextBuilder.forClient()
+                    .sslProvider(SslProvider.OPENSSL_REFCNT)
+                    .trustManager(tls.trustManager())
+                    .protocols("TLSv1.3", "TLSv1.2")
+                    .endpointIdentificationAlgorithm("HTTPS")
+                    .applicationProtocolConfig(
+                            protocol.isEmpty()
+                                    ? null
+                                    : new ApplicationProtocolConfig(
+                                            Protocol.ALPN,
+                                            SelectorFailureBehavior.NO_ADVERTISE,
+                                            SelectedListenerFailureBehavior.ACCEPT,
+                                            protocol))
+                    .option(OpenSslContextOption.USE_TASKS, true);
+            var context = (clientCertificate == null ? builder : builder.keyManager(clientCertificate)).build();
+            // In a resumed session neither side's certificate would be checked again.
+            ((OpenSslSessionContext) context.sessionContext()).setSessionCacheEnabled(false);
+            return context;
+        } catch (SSLException e) {
+            throw new IllegalStateException("TLS to Directors: " + e.getMessage(), e);
+        }
+    }
+
+    /// Releases the contexts; open connections keep theirs.
+    @Override
+    public void close() {
+        contexts.values().forEach(ReferenceCountUtil::release);
+        contexts.clear();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.usher.gateway.data.net;
+
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateRevokedException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// The client certificate of one connection, or the lack of one, and whether it is still accepted. A connection must
+/// not outlast its certificate's expiry, revocation or authority, as it does not outlast its token.
+///
+/// Asked for every request; only a new verifier costs more than a few comparisons. *Confined to one event loop.*
+public final class PresentedCertificate {
+    private static final String MISSING = "the listener now asks for a client certificate";
+
+    private List<X509Certificate> chain = List.of();
+    private @Nullable String subject;
+    private @Nullable String id;
+    private long notAfterMillis = Long.MAX_VALUE;
+    private long authoritiesNotAfterSeconds = Long.MAX_VALUE;
+    private @Nullable ClientCertificateVerifier checkedBy;
+    private @Nullable String problem;
+
+    /// @param verifier the listener's when the connection was accepted; null if it asked for no certificate
+    public PresentedCertificate(@Nullable ClientCertificateVerifier verifier) {
+        this.checkedBy = verifier;
+    }
+
+    public void onHandshake(SSLSession session) {
+        if (checkedBy == null) {
+            return;
+        }
+        try {
+            chain = Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            subject = chain.getFirst().getSubjectX500Principal().getName();
+            id = chain.getFirst().getSerialNumber() + " "
+                    + chain.getFirst().getIssuerX500Principal().getName();
+            notAfterMillis = chain.getFirst().getNotAfter().toInstant().toEpochMilli();
+            authoritiesNotAfterSeconds = checkedBy.authoritiesNotAfter(chain).getEpochSecond();
+        } catch (SSLPeerUnverifiedException _) {
+            problem = MISSING;
+        }
+    }
+
+    /// As RFC 2253 writes it; null without a certificate.
+    public @Nullable String subject() {
+        return subject;
+    }
+
+    /// Serial number and issuer, which unlike the subject no other certificate has; null without a certificate.
+    public @Nullable String id() {
+        return id;
+    }
+
+    /// Why it is not accepted; null if it is. Once refused, it stays so.
+    ///
+    /// @param current the listener's verifier now; null if it asks for no certificate
+    /// @param required whether the listener's token setting relies on one
+    @SuppressWarnings("ReferenceEquality") // Each load makes a new one.
+    public @Nullable String check(@Nullable ClientCertificateVerifier current, boolean required, long nowMillis) {
+        if (problem != null || current == null && !required) {
+            return problem;
+        }
+        if (chain.isEmpty()) {
+            problem = MISSING;
+        } else if (nowMillis > notAfterMillis) {
+            problem = ClientHandshakeFailure.EXPIRED;
+        } else if (current != null && current != checkedBy) {
+            problem = checkAgain(current);
+            checkedBy = current;
+            authoritiesNotAfterSeconds = current.authoritiesNotAfter(chain).getEpochSecond();
+        }
+        if (problem == null && nowMillis / 1000 > authoritiesNotAfterSeconds) {
+            problem = "an authority of the client certificate has expired";
+        }
+        return problem;
+    }
+
+    /// What the last [#check] has found.
+    public @Nullable String problem() {
+        return problem;
+    }
+
+    private @Nullable String checkAgain(ClientCertificateVerifier current) {
+        try {
+            current.checkAgain(chain, checkedBy);
+            return null;
+        } catch (CertificateRevokedException _) {
+            return ClientHandshakeFailure.REVOKED;
+        } catch (CertificateException _) {
+            return "the authority of the client certificate is no longer in client_ca_file";
+        }
+    }
+}

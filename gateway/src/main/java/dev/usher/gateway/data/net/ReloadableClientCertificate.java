@@ -1,0 +1,114 @@
+package dev.usher.gateway.data.net;
+
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/// The certificate that the gateway presents to Directors that ask for one. It can be reloaded while it is in use.
+///
+/// It is presented whatever issuers and key types a Director names, so that the Director's log says what is wrong
+/// with it.
+///
+/// *Thread-safe:* a handshake asks first for an alias, then for the certificates and the key that belong to it. Each
+/// loaded certificate has an alias of its own, and the one before remains available, so that a handshake during a
+/// reload does not mix them.
+public final class ReloadableClientCertificate extends X509ExtendedKeyManager implements CertificatesFromFiles {
+
+    private record LoadedCertificate(String alias, CertificateWithKey certificate) {}
+
+    private final CertificateFileSettings settings;
+    private final InstantSource clock;
+    private volatile LoadedCertificate current;
+    private volatile LoadedCertificate previous;
+    private int reloads;
+
+    private ReloadableClientCertificate(
+            CertificateFileSettings settings, InstantSource clock, CertificateWithKey initial) {
+        this.settings = settings;
+        this.clock = clock;
+        this.current = new LoadedCertificate("client-0", initial);
+        this.previous = current;
+        ReloadableCertificates.warnOfInvalidDates(served(), clock.instant());
+    }
+
+    /// @param clock for warnings about an expired certificate
+    /// @throws CertificateLoadException with what is wrong with the files
+    public static ReloadableClientCertificate open(CertificateFileSettings settings, InstantSource clock)
+            throws CertificateLoadException {
+        return new ReloadableClientCertificate(settings, clock, CertificateWithKey.load(settings));
+    }
+
+    @Override
+    public List<Path> files() {
+        return List.of(settings.certificate(), settings.key());
+    }
+
+    @Override
+    public List<ServedCertificate> served() {
+        return List.of(current.certificate.served());
+    }
+
+    @Override
+    public synchronized void reload() throws CertificateLoadException {
+        var next = CertificateWithKey.load(settings);
+        reloads++;
+        previous = current;
+        current = new LoadedCertificate("client-" + reloads, next);
+        ReloadableCertificates.warnOfInvalidDates(served(), clock.instant());
+    }
+
+    @Override
+    public String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        return current.alias;
+    }
+
+    @Override
+    public String chooseEngineClientAlias(
+            String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        return current.alias;
+    }
+
+    @Override
+    public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+        return new String[] {current.alias};
+    }
+
+    @Override
+    public X509Certificate @Nullable [] getCertificateChain(String alias) {
+        var certificate = certificate(alias);
+        return certificate == null ? null : certificate.chain().toArray(new X509Certificate[0]);
+    }
+
+    @Override
+    public @Nullable PrivateKey getPrivateKey(String alias) {
+        var certificate = certificate(alias);
+        return certificate == null ? null : certificate.key();
+    }
+
+    private @Nullable CertificateWithKey certificate(String alias) {
+        var newest = current;
+        if (newest.alias.equals(alias)) {
+            return newest.certificate;
+        }
+        var older = previous;
+        return older.alias.equals(alias) ? older.certificate : null;
+    }
+
+    @Override
+    public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+        return null;
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        return null;
+    }
+}

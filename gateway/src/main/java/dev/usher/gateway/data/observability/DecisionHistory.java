@@ -1,0 +1,33 @@
+package dev.usher.gateway.data.observability;
+
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The last records of ended exchanges; a new one replaces the oldest. *Thread-safe,* without locks.
+public final class DecisionHistory {
+    private final AtomicReferenceArray<@Nullable DecisionRecord> records;
+    private final AtomicLong added = new AtomicLong();
+
+    /// @param size may be 0
+    public DecisionHistory(int size) {
+        this.records = new AtomicReferenceArray<>(size);
+    }
+
+    public void add(DecisionRecord record) {
+        if (records.length() > 0) {
+            records.setRelease((int) (added.getAndIncrement() % records.length()), record);
+        }
+    }
+
+    /// The one that was added last comes first.
+    public Stream<DecisionRecord> newestFirst() {
+        long end = added.get();
+        return LongStream.rangeClosed(1, Math.min(end, records.length()))
+                .mapToObj(age -> records.getAcquire((int) ((end - age) % records.length())))
+                .filter(Objects::nonNull);
+    }
+}

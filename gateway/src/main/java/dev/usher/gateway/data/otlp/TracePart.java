@@ -1,9 +1,0 @@
-package dev.usher.gateway.data.otlp;
-
-import io.netty.buffer.ByteBuf;
-
-/// The spans of an export that one request takes to one Director.
-///
-/// @param body a whole request body in the export's format, with the prefix for gRPC. A body of more than 64 KiB is a
-///     composite buffer. The owner of the part releases the buffer, and `body.capacity()` bytes of the allowance.
-public record TracePart(int director, int spans, ByteBuf body) {}

@@ -1,0 +1,245 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.config.cluster.TokenByteRate;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.exchange.StageResult.Passed;
+import dev.usher.gateway.core.exchange.StageResult.Rejected;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.data.loop.AdmittedConnection;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.ProcessCondition;
+import dev.usher.gateway.data.policy.AclStage;
+import dev.usher.gateway.data.policy.RouteStage;
+import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether an HTTP request, a TCP connection or a UDP source is allowed, and whether it still is later. It has
+/// the only copy of the order of the stages, and `explain` asks it too. *Confined to one event loop.*
+public final class Authoriser implements RequestAuthoriser {
+
+    private static final IpAllowList NO_PROXIES = IpAllowList.of(List.of());
+
+    private final ListenerContext listener;
+    private final EventLoopState state;
+    private final ProcessCondition condition;
+    private final @Nullable AdmittedConnection connection;
+    private final boolean isHttp;
+
+    /// @param connection null for datagrams and hypothetical exchanges, which have no certificate and no proxy, and
+    ///     count against no limit for requests
+    public Authoriser(ListenerContext listener, EventLoopState state, @Nullable AdmittedConnection connection) {
+        this.listener = listener;
+        this.state = state;
+        this.condition = state.condition;
+        this.connection = connection;
+        this.isHttp = listener.isHttp();
+    }
+
+    /// Decides on a new exchange. As the token comes last, `TOKEN_MISSING` means that only a token is needed.
+    ///
+    /// @param source the client's address, as trusted proxies report it
+    @Override
+    public StageResult<AuthenticatedExchange> authorise(
+            IpAddress source, RoutableRequest request, PresentedToken token) {
+        // A request may come long after ConnectionAdmission has checked load, proxy and listener.
+        if (isHttp && isShed(source)) {
+            return new Rejected<>(RejectionCause.OVERLOADED);
+        }
+        var snapshot = state.clusters.currentSnapshot();
+        var policy = listener.policy(snapshot);
+        if (policy == null) {
+            return new Rejected<>(RejectionCause.NOT_READY);
+        }
+        if (isHttp && (hasUnlistedProxy() || listener.isClosed() && listener.isPastDeadline(listener.ticker.nanos()))) {
+            return new Rejected<>(RejectionCause.LISTENER_CHANGED);
+        }
+        var result = runStages(policy, source, request, token, null);
+        if (connection != null && result instanceof Passed(AuthenticatedExchange(var _, var used)) && used != null) {
+            state.tokenUsage.recordUse(used);
+        }
+        return result;
+    }
+
+    /// The order of the stages: client certificate, route, the first cluster's allow-list and tokens, fallback.
+    ///
+    /// @param bound the route of an exchange that is in flight and cannot change its Director; else null
+    private StageResult<AuthenticatedExchange> runStages(
+            ListenerPolicy policy,
+            IpAddress source,
+            RoutableRequest request,
+            PresentedToken token,
+            @Nullable RoutedExchange bound) {
+        var snapshot = state.clusters.appliedSnapshot();
+        long nowMillis = listener.ticker.epochMillis();
+        if (hasInvalidCertificate(policy, nowMillis)) {
+            return new Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
+        }
+        return switch (RouteStage.route(
+                snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
+            case Rejected(var cause, var routed, var _) -> new Rejected<>(cause, routed);
+            case Passed(var first) -> {
+                var denied = AclStage.checkClusterAccess(first);
+                if (denied != null) {
+                    yield new Rejected<>(denied, first);
+                }
+                var result = authenticate(first, token, nowMillis);
+                if (first.target().fallback() != null && result instanceof Passed(var passed)) {
+                    result = new Passed<>(state.fallbacks.apply(passed, bound));
+                }
+                if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
+                    yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
+                }
+                yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
+            }
+        };
+    }
+
+    /// The present route of spooled messages, which passed the other stages when they arrived; null if there is none.
+    public static @Nullable RoutedExchange routeSpooled(
+            ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
+        return RouteStage.route(snapshot, policy, source, source, name) instanceof Passed(var routed) ? routed : null;
+    }
+
+    private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
+        return switch (token) {
+            case PresentedToken.Value sent -> {
+                StageResult<AuthenticatedExchange> result;
+                do {
+                    result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+                } while (result instanceof Rejected(var cause, var _, var _)
+                        && cause == RejectionCause.TOKEN_UNKNOWN
+                        && sent.advance());
+                yield result;
+            }
+            case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
+        };
+    }
+
+    /// The last stage of a request. Only authorised ones count, so that nobody uses up the allowance of an address or
+    /// a token without one.
+    ///
+    /// @return which limit is reached, for people; null if none is
+    public @Nullable String checkRate(AuthenticatedExchange exchange, long nowNanos) {
+        var source = exchange.routed().source();
+        var token = exchange.token();
+        if (token != null && condition.tokenBytes.isExhausted(token, nowNanos)) {
+            return "bytes_per_second of the token is " + TokenByteRate.format(token.bytesPerSecond());
+        }
+        var digest = token == null ? null : token.digest();
+        if (connection == null) {
+            return listener.rates().peekRequest(source, digest, nowNanos);
+        }
+        Object client = digest == null ? connection.certificate().id() : digest;
+        return listener.rates().countRequest(source, client, nowNanos);
+    }
+
+    /// Runs the stages again for an exchange in flight. A token that its cluster no longer knows was revoked.
+    @Override
+    @SuppressWarnings("ReferenceEquality") // Unchanged parts are the same objects in the next snapshot.
+    public StageResult<AuthenticatedExchange> authoriseAgain(
+            AuthenticatedExchange previous, IpAddress source, RoutableRequest request, PresentedToken presented) {
+        var snapshot = state.clusters.currentSnapshot();
+        var before = previous.routed();
+        var current = listener.policy(snapshot);
+        if (current == null && !isHttp) {
+            return new Rejected<>(RejectionCause.NOT_READY);
+        }
+        var policy = Objects.requireNonNullElse(current, before.listener());
+        if (policy == before.listener()
+                && snapshot.cluster(before.cluster().name()) == before.cluster()
+                && before.target().fallback() == null) {
+            return new Passed<>(previous);
+        }
+        // Only a request can have another source than the client of its connection.
+        var denied = isHttp && connection != null ? AclStage.checkConnection(policy, connection.client()) : null;
+        if (denied != null) {
+            return new Rejected<>(denied);
+        }
+        var token = previous.token();
+        boolean movable = listener.settings().protocol() instanceof TcpListenerSettings tcp && tcp.syslog() != null;
+        return switch (runStages(policy, source, request, presented, movable ? null : before)) {
+            case Passed(AuthenticatedExchange(var routed, var newToken)) ->
+                new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
+            case Rejected(var cause, var routed, var _)
+            when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
+                    && token != null
+                    && routed != null
+                    && routed.accessCluster()
+                            .name()
+                            .equals(before.accessCluster().name()) -> {
+                state.tokenUsage.recordCutExchange(token);
+                yield new Rejected<>(RejectionCause.TOKEN_REVOKED, routed);
+            }
+            case Rejected<AuthenticatedExchange> rejected -> rejected;
+        };
+    }
+
+    @Override
+    public @Nullable AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange) {
+        var routed = state.fallbacks.forRetry(exchange.routed());
+        if (routed == null) {
+            return null;
+        }
+        var atFallback = new AuthenticatedExchange(routed, exchange.token());
+        return canSetHeaders(atFallback) ? atFallback : null;
+    }
+
+    /// Whether an authorised request has what the headers of a second service need.
+    public static boolean canSetHeaders(AuthenticatedExchange exchange) {
+        return TokenAuthenticationStage.checkHeaders(new Passed<>(exchange)) instanceof Passed;
+    }
+
+    /// Why an exchange in flight must end although the snapshot is the same; null if it may go on.
+    @Override
+    public @Nullable RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis) {
+        if (TokenAuthenticationStage.expired(exchange, nowMillis)) {
+            return RejectionCause.TOKEN_EXPIRED;
+        }
+        if (hasInvalidCertificate(exchange.routed().listener(), nowMillis)) {
+            return RejectionCause.CLIENT_CERTIFICATE_INVALID;
+        }
+        return isHttp && hasUnlistedProxy() ? RejectionCause.LISTENER_CHANGED : null;
+    }
+
+    @Override
+    public IpAllowList trustedProxies() {
+        var policy = listener.policy(state.clusters.currentSnapshot());
+        return policy == null ? NO_PROXIES : policy.trustedProxies();
+    }
+
+    /// Explains a cause to people; null if there is nothing to add.
+    public @Nullable String detail(@Nullable RejectionCause cause) {
+        if (cause == RejectionCause.CLIENT_CERTIFICATE_INVALID && connection != null) {
+            return connection.certificate().problem();
+        }
+        return cause == RejectionCause.OVERLOADED ? condition.overloadReason() : null;
+    }
+
+    private boolean isShed(IpAddress source) {
+        var requests = condition.overload.requests;
+        return condition.memory.scarce()
+                || !(connection == null ? requests.wouldAdmit(source) : requests.tryAdmit(source));
+    }
+
+    private boolean hasUnlistedProxy() {
+        return connection != null && connection.hasUnlistedProxy();
+    }
+
+    private boolean hasInvalidCertificate(ListenerPolicy policy, long nowMillis) {
+        return connection != null && listener.certificateProblem(connection.certificate(), policy, nowMillis) != null;
+    }
+}

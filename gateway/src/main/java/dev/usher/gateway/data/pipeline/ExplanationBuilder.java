@@ -1,0 +1,190 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.Explanation;
+import dev.usher.gateway.core.explain.Explanation.DirectorVerdict;
+import dev.usher.gateway.core.explain.Explanation.Kind;
+import dev.usher.gateway.core.explain.Explanation.Stage;
+import dev.usher.gateway.core.explain.Explanation.StageVerdict;
+import dev.usher.gateway.core.explain.Explanation.Verdict;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.director.DirectorChoice;
+import dev.usher.gateway.data.observability.DecisionRecord;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Turns a [DecisionRecord] into the verdicts of the stages and on the Directors.
+///
+/// @param snapshot the current one; only to name the entry of an allow-list, which a record does not have
+public record ExplanationBuilder(Kind kind, DecisionRecord record, ConfigurationSnapshot snapshot) {
+
+    public Explanation build() {
+        var refusing = record.refusingStage();
+        var cause = record.entry().cause();
+        var stages = new ArrayList<StageVerdict>();
+        for (var stage : Stage.values()) {
+            if (stage == refusing && cause != null) {
+                stages.add(new StageVerdict(stage, Verdict.REFUSED, cause, refusal(stage, cause)));
+            } else if (applies(stage)) {
+                stages.add(
+                        refusing != null && stage.compareTo(refusing) > 0
+                                ? new StageVerdict(stage, Verdict.NOT_REACHED, null, "")
+                                : new StageVerdict(stage, Verdict.PASSED, null, passed(stage)));
+            }
+        }
+        var outcome = kind == Kind.ENDED ? record.outcome() : null;
+        return new Explanation(
+                kind,
+                record.entry(),
+                stages,
+                directors(),
+                outcome == null ? null : outcome == ExchangeOutcome.ACCEPTED);
+    }
+
+    private boolean applies(Stage stage) {
+        return switch (stage) {
+            case TLS -> record.usesTls();
+            case REQUEST, RATE_LIMIT -> record.isHttp();
+            case RELAY -> kind != Kind.HYPOTHETICAL;
+            case CONNECTION, ROUTE, ALLOW_LIST, TOKEN, DIRECTOR -> true;
+        };
+    }
+
+    private String refusal(Stage stage, RejectionCause cause) {
+        var entry = record.entry();
+        if (entry.detail() != null) {
+            return entry.detail();
+        }
+        if (cause == RejectionCause.ACL_DENIED && stage != Stage.RELAY) {
+            return stage == Stage.CONNECTION
+                    ? "no cluster behind listener " + entry.listener() + " allows " + entry.source()
+                    : entry.source() + " is not on the allow-list of "
+                            + Objects.toString(entry.cluster(), "the cluster");
+        }
+        return ErrorResponse.detail(cause);
+    }
+
+    private String passed(Stage stage) {
+        var entry = record.entry();
+        var connection = entry.connection();
+        var certificate = connection == null ? null : connection.certificate();
+        return switch (stage) {
+            case CONNECTION -> entry.peer().equals(entry.source()) ? "" : "from the trusted proxy " + entry.peer();
+            case TLS -> certificate == null ? "" : "client certificate " + certificate;
+            case REQUEST, RATE_LIMIT -> "";
+            case ROUTE ->
+                record.route() < 0
+                        ? ""
+                        : "routes[" + record.route() + "]: cluster " + entry.cluster() + ", service " + entry.service()
+                                + (record.fallbackFrom() == null ? "" : ", the fallback of " + record.fallbackFrom())
+                                + (record.copyTo() == null
+                                        ? ""
+                                        : ", with a copy to " + record.copyTo().to());
+            case ALLOW_LIST -> record.restricted() ? allowListEntry() : "the cluster allows all sources";
+            case TOKEN -> entry.token() == null ? "none is required" : "token " + entry.token();
+            case DIRECTOR ->
+                director() + (entry.directorPath() == null ? "" : "; with the path " + entry.directorPath());
+            case RELAY -> kind == Kind.LIVE ? "in flight" : entry.status() == 0 ? "" : answer();
+        };
+    }
+
+    private String answer() {
+        var grpc = record.entry().grpcStatus();
+        return "answered " + record.entry().status() + (grpc == null || grpc == 0 ? "" : " with " + GrpcStatus.of(grpc))
+                + (record.quote() == null ? "" : ": " + record.quote());
+    }
+
+    private String allowListEntry() {
+        var source = record.entry().source();
+        var name = record.fallbackFrom() == null ? record.entry().cluster() : record.fallbackFrom();
+        var cluster = name == null ? null : snapshot.cluster(name);
+        var list = cluster == null ? null : cluster.allowList();
+        int index = list == null ? -1 : list.find(source);
+        if (list == null || index < 0) {
+            return source + " was on the allow-list, which has changed since";
+        }
+        return source
+                + (kind == Kind.ENDED ? " was on the allow-list; now by " : " is allowed by ")
+                + list.ranges().get(index).text();
+    }
+
+    private String director() {
+        var choice = record.choice();
+        if (choice == null) {
+            // The detail of a trace export says how it was split.
+            return Stream.of(
+                            record.entry().director(),
+                            record.isHttp() && record.entry().cause() == null
+                                    ? record.entry().detail()
+                                    : null)
+                    .filter(Objects::nonNull)
+                    .map(Object::toString)
+                    .collect(Collectors.joining("; "));
+        }
+        var policy = choice.hasExcluded(ExclusionReason.OTHER_TRACE)
+                ? "trace id"
+                : choice.settings().policyOfExchanges().name().toLowerCase(Locale.ROOT);
+        if (choice.picked() < 0) {
+            return kind == Kind.HYPOTHETICAL ? "one of " + Long.bitCount(choice.remaining()) + ", by " + policy : "";
+        }
+        var picked = choice.directors().get(choice.picked()).name();
+        var current = record.entry().director();
+        return picked + ", by " + policy
+                + (current == null || current.equals(picked) ? "" : "; moved to " + current + " since");
+    }
+
+    /// The verdict on each Director of the choice.
+    private List<DirectorVerdict> directors() {
+        var choice = record.choice();
+        return choice == null
+                ? List.of()
+                : IntStream.range(0, choice.directors().size())
+                        .mapToObj(index -> verdict(choice, index))
+                        .toList();
+    }
+
+    private DirectorVerdict verdict(DirectorChoice choice, int index) {
+        var reason = choice.reason(index);
+        return new DirectorVerdict(
+                choice.directors().get(index).name(),
+                index == choice.picked(),
+                reason == null ? choice.weight(index) : 0,
+                reason,
+                reason == null ? byPolicy(choice, index) : reason.description(),
+                null);
+    }
+
+    /// Why the policy has picked a Director that it could pick, or has not.
+    private static String byPolicy(DirectorChoice choice, int index) {
+        boolean picked = index == choice.picked();
+        if (choice.picked() < 0) {
+            return "";
+        }
+        if (Long.bitCount(choice.remaining()) == 1) {
+            return choice.hasExcluded(ExclusionReason.OTHER_TRACE)
+                    ? "the trace belongs to it"
+                    : "the only one that could be chosen";
+        }
+        return switch (choice.settings().policyOfExchanges()) {
+            case ROUND_ROBIN, WEIGHTED -> picked ? "it was its turn" : "it was not its turn";
+            case CONSISTENT_HASH ->
+                "the hash of " + choice.settings().hashOn() + (picked ? " leads to it" : " ranks it lower");
+            case LEAST_REQUESTS -> {
+                if (picked) {
+                    yield "drawn with "
+                            + choice.directors().get(choice.runnerUp()).name() + ", and no busier";
+                }
+                yield index == choice.runnerUp() ? "drawn, but no less busy" : "not one of the two that were drawn";
+            }
+        };
+    }
+}

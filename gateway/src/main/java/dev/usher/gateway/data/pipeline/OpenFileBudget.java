@@ -1,0 +1,206 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.log.LogThrottle;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerLimits;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.data.loop.DataPlaneDependencies;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.net.ProcessFiles;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Sets open files aside for each admitted connection and UDP session of all listeners, also those that it needs to
+/// reach Directors. A syslog Device has no connection to a Director while it is quiet, so counting the files that are
+/// open would admit Devices that cannot be served.
+///
+/// *Thread-safe:* threads that admit at the same moment can exceed it by one connection each.
+public final class OpenFileBudget {
+    private static final Logger LOG = System.getLogger(OpenFileBudget.class.getName());
+
+    /// For what is opened after the start: logs, listeners, the store, and sockets that overlap during a move.
+    private static final int LATER_FILES = 64;
+    /// For the sockets of UDP listeners and the pipe for splicing.
+    private static final int FILES_PER_EVENT_LOOP = 4;
+    /// For health checks, the control channel and the roster's tunnel.
+    private static final int FILES_PER_DIRECTOR = 6;
+    /// Those are estimates, so traffic gets this part of the files in any case.
+    private static final int TRAFFIC_SHARE_MIN = 4;
+
+    /// So many Devices that share connections have one file for a connection that is not shared.
+    private static final int DEVICES_PER_SPARE = 3;
+
+    private final DataPlaneDependencies shared;
+    private final LogThrottle warnings;
+    private final int processFiles;
+    private final AtomicLong taken = new AtomicLong();
+
+    /// The Devices that share connections, and the connections that some of them have to themselves.
+    private final AtomicLong sharing = new AtomicLong();
+
+    private final AtomicLong unshared = new AtomicLong();
+    private volatile DirectorCount directors = new DirectorCount(-1, 0);
+
+    private record DirectorCount(long snapshotVersion, long count) {}
+
+    /// Blocks.
+    public OpenFileBudget(DataPlaneDependencies shared, int eventLoops) {
+        this.shared = shared;
+        this.warnings = new LogThrottle(shared.ticker());
+        this.processFiles = ProcessFiles.countOpen() + LATER_FILES + eventLoops * FILES_PER_EVENT_LOOP;
+    }
+
+    /// How many files one connection or session of `listener` needs.
+    public int filesOf(ListenerContext listener) {
+        var settings = listener.settings();
+        return switch (settings.protocol()) {
+            case HttpListenerSettings _ -> 2;
+            case TcpListenerSettings tcp when sharesConnections(tcp) -> 1;
+            case TcpListenerSettings tcp ->
+                tcp.syslog() != null && tcp.syslog().spread() ? 1 + directorsMax(settings) : 2;
+            case UdpListenerSettings udp -> udp.sendsDatagrams() && udp.session() != SessionMode.NONE ? 1 : 0;
+        };
+    }
+
+    private int directorsMax(ListenerSettings settings) {
+        var snapshot = shared.snapshots().current();
+        int max = 1;
+        for (var route : RoutingRule.servicesOf(settings.routes())) {
+            var cluster = snapshot.cluster(route.cluster());
+            max = Math.max(max, cluster == null ? 0 : cluster.directors().size());
+        }
+        return max;
+    }
+
+    /// Whether Devices need a file for their Director only by exception, and then call [#tryTakeOne].
+    public static boolean sharesConnections(ListenerProtocol protocol) {
+        var syslog = protocol instanceof TcpListenerSettings tcp ? tcp.syslog() : null;
+        return syslog != null
+                && syslog.letsDevicesShare()
+                && !syslog.spread()
+                && !protocol.sourceAddress().needsOwnConnection();
+    }
+
+    /// Takes the files of a connection of `listener`, and returns what releases them.
+    Runnable takeFor(ListenerContext listener) {
+        int files = filesOf(listener);
+        int devices = sharesConnections(listener.settings().protocol()) ? 1 : 0;
+        take(files);
+        sharing.addAndGet(devices);
+        return () -> {
+            release(files);
+            sharing.addAndGet(-devices);
+        };
+    }
+
+    private long capacityFor(ListenerContext listener) {
+        return sharesConnections(listener.settings().protocol())
+                ? capacity() / (DEVICES_PER_SPARE + 1) * DEVICES_PER_SPARE
+                : capacity();
+    }
+
+    public boolean tryTakeOne() {
+        boolean free = hasOne();
+        unshared.addAndGet(free ? 1 : 0);
+        return free;
+    }
+
+    public boolean hasOne() {
+        return unshared.get() < spares() || hasRoom(1);
+    }
+
+    public void releaseOne() {
+        unshared.decrementAndGet();
+    }
+
+    private long spares() {
+        return Math.ceilDiv(sharing.get(), DEVICES_PER_SPARE);
+    }
+
+    private long used() {
+        return taken.get() + Math.max(unshared.get(), spares());
+    }
+
+    public boolean hasRoom(int files) {
+        return files == 0 || used() + files <= capacity();
+    }
+
+    /// Takes files for a copy, but only from the first half of them.
+    public boolean tryTakeSpare(int files) {
+        boolean spare = files == 0 || used() + files <= capacity() / 2;
+        take(spare ? files : 0);
+        return spare;
+    }
+
+    public void take(int files) {
+        taken.addAndGet(files);
+    }
+
+    public void release(int files) {
+        taken.addAndGet(-files);
+    }
+
+    private long capacity() {
+        long files = ProcessFiles.unreserved();
+        long own = processFiles
+                + FILES_PER_DIRECTOR * directorCount(shared.snapshots().current());
+        return Math.max(files - own, files / TRAFFIC_SHARE_MIN);
+    }
+
+    private long directorCount(ConfigurationSnapshot snapshot) {
+        var known = directors;
+        if (known.snapshotVersion != snapshot.version()) {
+            known = new DirectorCount(snapshot.version(), snapshot.directors().size());
+            directors = known;
+        }
+        return known.count;
+    }
+
+    /// Logs that `listener` had no files for a connection or session, at most once a second.
+    public void warnOfShortage(ListenerContext listener) {
+        warnings.log(suppressed ->
+                LOG.log(Level.WARNING, "listener {0}: {1}{2}", listener.name, ProcessFiles.shortage(), suppressed));
+    }
+
+    /// Logs a warning if the files run out before `listeners` reach their own limits. Default limits only get a
+    /// remark, as they exceed the usual `ulimit -n`.
+    public void warnIfExceededBy(Collection<ListenerContext> listeners) {
+        long needed = listeners.stream()
+                .mapToLong(each -> (long) filesOf(each)
+                        * each.settings().limits().connections()
+                        * capacity()
+                        / Math.max(1, capacityFor(each)))
+                .sum();
+        if (needed <= capacity()) {
+            return;
+        }
+        if (listeners.stream()
+                .allMatch(each -> each.settings().limits().connections() == ListenerLimits.CONNECTIONS_DEFAULT)) {
+            LOG.log(
+                    Level.INFO,
+                    "ulimit -n ({0}) leaves room for {1} connections at a time",
+                    Long.toString(ProcessFiles.limit()),
+                    Long.toString(listeners.stream()
+                            .filter(each -> filesOf(each) > 0)
+                            .mapToLong(each -> capacityFor(each) / filesOf(each))
+                            .min()
+                            .orElseThrow()));
+        } else {
+            LOG.log(
+                    Level.WARNING,
+                    "the limits of the listeners need {0} open files, but ulimit -n ({1}) leaves them {2}, and further"
+                            + " connections are refused; raise ulimit -n, or lower limits.connections and limits.sessions",
+                    Long.toString(needed),
+                    Long.toString(ProcessFiles.limit()),
+                    Long.toString(capacity()));
+        }
+    }
+}

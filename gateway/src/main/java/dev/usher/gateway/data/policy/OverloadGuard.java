@@ -1,0 +1,114 @@
+package dev.usher.gateway.data.policy;
+
+import dev.usher.gateway.core.config.process.LoadSheddingSettings;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether the gateway is overloaded, by its heap and by how late its event loops run, and sheds the
+/// connections and requests of its heaviest sources meanwhile.
+///
+/// *Thread-safe:* [#check] runs on one thread, and each [EventLoopLag] on its event loop.
+public final class OverloadGuard {
+    public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Logger LOG = System.getLogger(OverloadGuard.class.getName());
+
+    /// One late run is a pause of the process, not overload.
+    private static final int LATE_RUNS_IN_A_ROW = 3;
+
+    /// A late run counts only if the event loop has worked for a quarter of the allowed lag since its last run. With
+    /// less, it has waited for a processor, which refusals would not change. Requiring more would hide overload
+    /// on a shared processor.
+    private static final int LAG_TO_WORK_RATIO = 4;
+
+    private final LoadSheddingSettings settings;
+    private final LongSupplier threadCpuNanos;
+    private final IntPredicate heapExceedsPercent;
+    public final FairLoadShedder connections;
+    public final FairLoadShedder requests;
+    private final List<EventLoopLag> eventLoops = new CopyOnWriteArrayList<>();
+    private volatile String reason = "";
+
+    /// @param heapExceedsPercent whether more of the heap than that is in use; may block
+    public OverloadGuard(
+            LoadSheddingSettings settings,
+            IntPredicate heapExceedsPercent,
+            RandomGenerator random,
+            LongSupplier threadCpuNanos) {
+        this.settings = settings;
+        this.threadCpuNanos = threadCpuNanos;
+        this.heapExceedsPercent = heapExceedsPercent;
+        this.connections = new FairLoadShedder(random.nextLong());
+        this.requests = new FairLoadShedder(random.nextLong());
+    }
+
+    /// Measures how late one event loop runs a periodic task, and whether its own work is the reason.
+    public final class EventLoopLag {
+        private long dueNanos;
+        private long lastCpuNanos;
+        private volatile int lateRuns;
+
+        private EventLoopLag(long dueNanos) {
+            this.dueNanos = dueNanos;
+        }
+
+        /// @param nextDueNanos when the task should run again
+        public void onRun(long nowNanos, long nextDueNanos) {
+            long limitNanos = settings.eventLoopLag().toNanos();
+            long cpuNanos = threadCpuNanos.getAsLong();
+            boolean busy = cpuNanos - lastCpuNanos > limitNanos / LAG_TO_WORK_RATIO;
+            lastCpuNanos = cpuNanos;
+            int before = lateRuns;
+            lateRuns = limitNanos > 0 && busy && nowNanos - dueNanos > limitNanos ? before + 1 : 0;
+            dueNanos = nextDueNanos;
+        }
+    }
+
+    public EventLoopLag addEventLoop(long firstDueNanos) {
+        var lag = new EventLoopLag(firstDueNanos);
+        eventLoops.add(lag);
+        return lag;
+    }
+
+    /// To be called every [#CHECK_INTERVAL].
+    public void check() {
+        var found = findOverload();
+        boolean before = isShedding();
+        if (found != null) {
+            reason = found;
+        }
+        connections.endSecond(found != null);
+        requests.endSecond(found != null);
+        if (isShedding() && !before) {
+            LOG.log(Level.WARNING, "overloaded, so a part of what the heaviest sources send is refused: {0}", reason);
+        } else if (before && !isShedding()) {
+            LOG.log(Level.INFO, "no longer overloaded");
+        }
+    }
+
+    private @Nullable String findOverload() {
+        if (eventLoops.stream().anyMatch(lag -> lag.lateRuns >= LATE_RUNS_IN_A_ROW)) {
+            return "an event loop is late by more than "
+                    + settings.eventLoopLag().toMillis() + " ms";
+        }
+        return settings.heapPercent() > 0 && heapExceedsPercent.test(settings.heapPercent())
+                ? "the heap is more than " + settings.heapPercent() + " % full"
+                : null;
+    }
+
+    public boolean isShedding() {
+        return connections.isShedding() || requests.isShedding();
+    }
+
+    /// Why load is shed, or was last.
+    public String reason() {
+        return reason;
+    }
+}

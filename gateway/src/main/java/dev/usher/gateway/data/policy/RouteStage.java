@@ -1,0 +1,119 @@
+package dev.usher.gateway.data.policy;
+
+import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.exchange.IngestRequests;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the cluster and service for a request in the listener's routes. The first route that matches
+/// decides, even if its cluster is disabled or missing; those causes become a 503, so that Agents retry.
+/// *Stateless.*
+public final class RouteStage {
+
+    private RouteStage() {}
+
+    /// Routes `request`.
+    ///
+    /// @param listener the listener's policy in `snapshot`
+    /// @param peer the address at the other end of the connection
+    /// @param source the client's address, to be checked against the cluster's allow-list
+    public static StageResult<RoutedExchange> route(
+            ConfigurationSnapshot snapshot,
+            ListenerPolicy listener,
+            IpAddress peer,
+            IpAddress source,
+            RoutableRequest request) {
+        if (hasPathRoutes(listener) && request.pathHasParentSegment()) {
+            return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
+        }
+        int index = firstMatch(listener, source, request);
+        if (index < 0) {
+            return new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
+        }
+        var route = listener.routes().get(index);
+        var cluster = snapshot.cluster(route.cluster());
+        if (cluster == null) {
+            return new StageResult.Rejected<>(
+                    snapshot.complete() ? RejectionCause.UNKNOWN_CLUSTER : RejectionCause.NOT_READY);
+        }
+        if (!cluster.enabled()) {
+            return new StageResult.Rejected<>(RejectionCause.CLUSTER_DISABLED);
+        }
+        // Some Directors store a body whatever its method, so a waiver for preflights would let anybody write.
+        boolean tokenWaived = route.token() != null && !request.hasDataDespiteMethod();
+        return new StageResult.Passed<>(
+                new RoutedExchange(peer, listener, source, cluster, route.service(), index, tokenWaived, null));
+    }
+
+    private static boolean hasPathRoutes(ListenerPolicy listener) {
+        var routes = listener.routes();
+        for (int i = 0; i < routes.size(); i++) {
+            if (routes.get(i).match().pathPrefix() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// -1 if none matches.
+    private static int firstMatch(ListenerPolicy listener, IpAddress source, RoutableRequest request) {
+        var routes = listener.routes();
+        for (int i = 0; i < routes.size(); i++) {
+            var match = routes.get(i).match();
+            var stripped = routes.get(i).strippedPrefix();
+            if (matches(match, request)
+                    && sourceMatches(match, listener, source)
+                    && (stripped == null || request.lengthOfSegments(stripped) >= 0)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean matches(RouteMatch match, RoutableRequest request) {
+        var prefix = match.pathPrefix();
+        return (prefix == null || request.pathStartsWith(prefix))
+                && (match.ingest().isEmpty() || IngestRequests.matches(request, match.ingest(), prefix))
+                && methodMatches(match.methods(), request)
+                && hostMatches(match.host(), request)
+                && headersMatch(match.headers(), request);
+    }
+
+    private static boolean sourceMatches(RouteMatch match, ListenerPolicy listener, IpAddress source) {
+        var sources = match.source();
+        var assigned = match.deviceCluster();
+        return (sources == null || sources.addresses().contains(source))
+                && (assigned == null
+                        || assigned.equals(listener.deviceClusters().get(source)));
+    }
+
+    private static boolean methodMatches(List<String> methods, RoutableRequest request) {
+        for (int i = 0; i < methods.size(); i++) {
+            if (request.methodIs(methods.get(i))) {
+                return true;
+            }
+        }
+        return methods.isEmpty();
+    }
+
+    private static boolean headersMatch(List<RouteMatch.HeaderValue> headers, RoutableRequest request) {
+        for (int i = 0; i < headers.size(); i++) {
+            if (!request.hasField(headers.get(i).name(), headers.get(i).value())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean hostMatches(RouteMatch.@Nullable HostPattern host, RoutableRequest request) {
+        return host == null
+                || (host.matchesSubdomains() ? request.hostEndsWith(host.name()) : request.hostIs(host.name()));
+    }
+}

@@ -1,0 +1,180 @@
+package dev.usher.gateway.data.relay.otlp;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/// Where the spans of a message are, and which envelopes they have. *Confined to one event loop.*
+///
+/// An *envelope* is the request, a `ResourceSpans` or a `ScopeSpans`. Its *own fields* are all but its children, and
+/// are kept as a list of byte ranges. The spans of each Director form a list too, in the order of the message.
+///
+/// Every span, envelope and range is an entry of six numbers in pooled memory, and is known by its address. The index
+/// thus allocates no object for a span.
+@SuppressWarnings("EnumOrdinal") // An entry can store only numbers.
+final class ExportIndex {
+    static final int NONE = -1;
+
+    // The levels of a message.
+    static final int REQUEST = 0;
+    static final int RESOURCE = 1;
+    static final int SCOPE = 2;
+    static final int SPAN = 3;
+
+    private static final int ENTRY_BYTES = 24;
+    private static final ScopeField[] SCOPE_FIELDS = ScopeField.values();
+
+    // The numbers of a span. A range has the first three, and an envelope has a parent too.
+    private static final int START = 0;
+    private static final int LENGTH = 4;
+    private static final int NEXT = 8;
+    private static final int PARENT = 12;
+    private static final int RESOURCE_CHILD_BYTES = 16;
+    private static final int SCOPE_CHILD_BYTES = 20;
+
+    // The numbers of an envelope.
+    private static final int FIRST_RANGE = 0;
+    private static final int LAST_RANGE = 4;
+    private static final int OWN_BYTES = 8;
+    private static final int RANGES = 16;
+    private static final int SCOPE_FIELD = 20;
+
+    private final BytePages entries;
+    private final TraceRouter router;
+    private final int[] firstSpans = new int[TraceRouter.DIRECTORS_MAX];
+    private final int[] lastSpans = new int[TraceRouter.DIRECTORS_MAX];
+    private int openEnvelope = NONE;
+
+    // The spans of a trace often follow each other, and then the router is asked once.
+    private long lastIdHigh;
+    private long lastIdLow;
+    private int lastDirector = NONE;
+
+    ExportIndex(HeldMemory memory, TraceRouter router) {
+        entries = new BytePages(memory, SplitLimits.ENTRIES_MAX * ENTRY_BYTES);
+        this.router = router;
+        Arrays.fill(firstSpans, NONE);
+    }
+
+    /// Begins the request, or a resource in it.
+    void open() throws ExportRefused {
+        open(ScopeField.LIBRARY);
+    }
+
+    /// Begins a scope in the open resource.
+    void openScope(ScopeField field) throws ExportRefused {
+        if (field.compareTo(scopeField(openEnvelope)) < 0) {
+            entries.setInt(openEnvelope + SCOPE_FIELD, field.ordinal());
+        }
+        open(field);
+    }
+
+    void close() {
+        openEnvelope = parent(openEnvelope);
+    }
+
+    /// Adds a run of own fields to the open envelope.
+    void addOwnFields(int start, int end) throws ExportRefused {
+        int range = addRange(start, end);
+        int last = entries.getInt(openEnvelope + LAST_RANGE);
+        entries.setInt(last == NONE ? openEnvelope + FIRST_RANGE : last + NEXT, range);
+        entries.setInt(openEnvelope + LAST_RANGE, range);
+        entries.setInt(openEnvelope + OWN_BYTES, ownBytes(openEnvelope) + end - start);
+        entries.setInt(openEnvelope + RANGES, ranges(openEnvelope) + 1);
+    }
+
+    /// Adds a span to the open scope, and to the list of its Director.
+    void addSpan(int start, int end, long idHigh, long idLow) throws ExportRefused {
+        if (lastDirector == NONE || idHigh != lastIdHigh || idLow != lastIdLow) {
+            lastDirector = Objects.checkIndex(router.directorOf(idHigh, idLow), TraceRouter.DIRECTORS_MAX);
+            lastIdHigh = idHigh;
+            lastIdLow = idLow;
+        }
+        int span = addRange(start, end);
+        entries.setInt(span + PARENT, openEnvelope);
+        if (firstSpans[lastDirector] == NONE) {
+            firstSpans[lastDirector] = span;
+        } else {
+            setNext(lastSpans[lastDirector], span);
+        }
+        lastSpans[lastDirector] = span;
+    }
+
+    int firstSpan(int director) {
+        return firstSpans[director];
+    }
+
+    int start(int spanOrRange) {
+        return entries.getInt(spanOrRange + START);
+    }
+
+    int length(int spanOrRange) {
+        return entries.getInt(spanOrRange + LENGTH);
+    }
+
+    int next(int spanOrRange) {
+        return entries.getInt(spanOrRange + NEXT);
+    }
+
+    void setNext(int span, int next) {
+        entries.setInt(span + NEXT, next);
+    }
+
+    int parent(int spanOrEnvelope) {
+        return entries.getInt(spanOrEnvelope + PARENT);
+    }
+
+    /// The size that the children of a resource or scope have in one part. Their first span in the part stores it.
+    int childBytes(int firstSpan, int level) {
+        return entries.getInt(firstSpan + (level == SCOPE ? SCOPE_CHILD_BYTES : RESOURCE_CHILD_BYTES));
+    }
+
+    void setChildBytes(int firstSpan, int level, int bytes) {
+        entries.setInt(firstSpan + (level == SCOPE ? SCOPE_CHILD_BYTES : RESOURCE_CHILD_BYTES), bytes);
+    }
+
+    int firstRange(int envelope) {
+        return entries.getInt(envelope + FIRST_RANGE);
+    }
+
+    int ranges(int envelope) {
+        return entries.getInt(envelope + RANGES);
+    }
+
+    int ownBytes(int envelope) {
+        return entries.getInt(envelope + OWN_BYTES);
+    }
+
+    /// The field in which a scope stands, or the newest one in which a resource has a scope.
+    ScopeField scopeField(int envelope) {
+        return SCOPE_FIELDS[entries.getInt(envelope + SCOPE_FIELD)];
+    }
+
+    private void open(ScopeField field) throws ExportRefused {
+        int envelope = addEntry();
+        entries.setInt(envelope + FIRST_RANGE, NONE);
+        entries.setInt(envelope + LAST_RANGE, NONE);
+        entries.setInt(envelope + OWN_BYTES, 0);
+        entries.setInt(envelope + PARENT, openEnvelope);
+        entries.setInt(envelope + RANGES, 0);
+        entries.setInt(envelope + SCOPE_FIELD, field.ordinal());
+        openEnvelope = envelope;
+    }
+
+    private int addRange(int start, int end) throws ExportRefused {
+        int range = addEntry();
+        entries.setInt(range + START, start);
+        entries.setInt(range + LENGTH, end - start);
+        entries.setInt(range + NEXT, NONE);
+        return range;
+    }
+
+    private int addEntry() throws ExportRefused {
+        int entry = entries.size();
+        if (entry == SplitLimits.ENTRIES_MAX * ENTRY_BYTES) {
+            throw ExportRefused.tooLarge(
+                    "export", SplitLimits.ENTRIES_MAX, "spans, scopes, resources and their fields");
+        }
+        entries.extend(ENTRY_BYTES);
+        return entry;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.usher.gateway.data.relay.otlp;
+
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.REQUEST;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.RESOURCE;
+
+/// In JSON, an envelope is an object whose last member is the array of its children. *Immutable.*
+final class JsonEnvelopes implements EnvelopeSyntax {
+    private static final int PUNCTUATION_BYTES = "{'':[]}".length();
+
+    @Override
+    public int separatorBytes() {
+        return 1;
+    }
+
+    @Override
+    public int envelopeBytes(int level, ScopeField field, int contentBytes) {
+        return PUNCTUATION_BYTES + childrenKey(level, field).length() + contentBytes;
+    }
+
+    @Override
+    public void open(BytePages out, int level, ScopeField field, int contentBytes) throws ExportRefused {
+        out.append('{');
+    }
+
+    @Override
+    public void separate(BytePages out) throws ExportRefused {
+        out.append(',');
+    }
+
+    @Override
+    public void openChildren(BytePages out, int level, ScopeField field) throws ExportRefused {
+        out.append('"');
+        write(out, childrenKey(level, field));
+        write(out, "\":[");
+    }
+
+    @Override
+    public void close(BytePages out) throws ExportRefused {
+        write(out, "]}");
+    }
+
+    private static String childrenKey(int level, ScopeField field) {
+        return switch (level) {
+            case REQUEST -> "resourceSpans";
+            case RESOURCE -> field.jsonName;
+            default -> "spans";
+        };
+    }
+
+    private static void write(BytePages out, String ascii) throws ExportRefused {
+        for (int i = 0; i < ascii.length(); i++) {
+            out.append(ascii.charAt(i));
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.usher.gateway.data.relay.otlp;
+
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.NONE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.REQUEST;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.RESOURCE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.SCOPE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.SPAN;
+
+import dev.usher.gateway.data.relay.otlp.JsonTokens.Token;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.regex.Pattern;
+
+/// Fills the index from an `ExportTraceServiceRequest` in JSON. *Confined to one event loop.*
+///
+/// The scan reads keys as the Collector does. A key may have protobuf's spelling and escapes, the arrays of a repeated
+/// key add up, the last trace id of a span counts, and `null` stands for an empty array or object.
+final class JsonScan implements SplitStage {
+    private static final int BYTE_PRICE = 2;
+    private static final int TOKEN_PRICE = 10;
+    private static final int ENTRY_PRICE = 50;
+    private static final int SLICE_BYTES = 16 << 10;
+    private static final int ID_DIGITS = 32;
+    private static final int BASE64_ID_DIGITS = 22;
+    private static final Pattern BASE64_ID = Pattern.compile("[-+/\\w]{" + BASE64_ID_DIGITS + "}(==)?");
+    private static final ScopeField[] SCOPE_FIELDS = ScopeField.values();
+
+    /// Where the scan is in the innermost envelope or span.
+    private enum Place {
+        BEFORE_CHILD,
+        BEFORE_KEY,
+        BEFORE_CHILDREN,
+        BEFORE_ID,
+        IN_OTHER_VALUE
+    }
+
+    private final BytePages message;
+    private final JsonTokens tokens;
+    private final ExportIndex index;
+    /// The last key or id without its escapes. No key that matters is longer than an id.
+    private final char[] word = new char[ID_DIGITS];
+
+    private int wordLength;
+    private Place place = Place.BEFORE_CHILD;
+    private int level = REQUEST - 1;
+    private ScopeField scopeField = ScopeField.CURRENT;
+    /// The run of own members that is not in the index yet.
+    private int ownStart = NONE;
+
+    private int ownEnd;
+    private int spanStart;
+    private long idHigh;
+    private long idLow;
+
+    JsonScan(BytePages message, ExportIndex index) {
+        this.message = message;
+        this.index = index;
+        tokens = new JsonTokens(message);
+    }
+
+    @Override
+    public boolean advance(StepBudget budget) throws ExportRefused {
+        while (budget.isLeft()) {
+            int from = tokens.position();
+            int pause = from + budget.affordable(BYTE_PRICE, SLICE_BYTES);
+            for (var token = tokens.next(pause); token != Token.PAUSE; token = tokens.next(pause)) {
+                if (token == Token.END) {
+                    return true;
+                }
+                accept(token, budget);
+                budget.spend(TOKEN_PRICE);
+            }
+            budget.spend((long) BYTE_PRICE * (tokens.position() - from));
+        }
+        return false;
+    }
+
+    private void accept(Token token, StepBudget budget) throws ExportRefused {
+        switch (place) {
+            case IN_OTHER_VALUE -> passValue();
+            case BEFORE_KEY -> {
+                if (token == Token.KEY) {
+                    readKey();
+                } else {
+                    closeChild();
+                }
+            }
+            case BEFORE_ID -> {
+                readId(token);
+                passValue();
+            }
+            case BEFORE_CHILDREN -> {
+                require(token == Token.ARRAY_START || token == Token.NULL, "an array");
+                place = token == Token.NULL ? Place.BEFORE_KEY : Place.BEFORE_CHILD;
+            }
+            case BEFORE_CHILD -> {
+                if (token == Token.CLOSE) {
+                    place = Place.BEFORE_KEY;
+                } else {
+                    openChild(token);
+                    budget.spend(ENTRY_PRICE);
+                }
+            }
+        }
+    }
+
+    /// A value ends when only the objects of the levels and the arrays between them are open.
+    private void passValue() {
+        ownEnd = tokens.position();
+        place = tokens.depth() == 2 * level + 1 ? Place.BEFORE_KEY : Place.IN_OTHER_VALUE;
+    }
+
+    private void readKey() throws ExportRefused {
+        if (level == SPAN) {
+            place = isIdKey() ? Place.BEFORE_ID : Place.IN_OTHER_VALUE;
+        } else if (isChildrenKey()) {
+            addOwnMembers();
+            place = Place.BEFORE_CHILDREN;
+        } else {
+            ownStart = ownStart == NONE ? tokens.start() : ownStart;
+            place = Place.IN_OTHER_VALUE;
+        }
+    }
+
+    private boolean isIdKey() {
+        int first = message.get(tokens.start() + 1);
+        if (first != 't' && first != '\\') {
+            return false;
+        }
+        wordLength = tokens.unescape(word);
+        return wordIs("traceId") || wordIs("trace_id");
+    }
+
+    private boolean isChildrenKey() {
+        wordLength = tokens.unescape(word);
+        if (level != RESOURCE) {
+            return level == REQUEST ? wordIs("resourceSpans") || wordIs("resource_spans") : wordIs("spans");
+        }
+        for (var field : SCOPE_FIELDS) {
+            if (wordIs(field.jsonName) || wordIs(field.protoName)) {
+                scopeField = field;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean wordIs(String expected) {
+        boolean same = wordLength == expected.length();
+        for (int i = 0; same && i < wordLength; i++) {
+            same = word[i] == expected.charAt(i);
+        }
+        return same;
+    }
+
+    private void readId(Token token) {
+        wordLength = token == Token.STRING ? tokens.unescape(word) : 0;
+        if (wordLength == ID_DIGITS || !tryReadBase64Id()) {
+            readHexId();
+        }
+    }
+
+    /// OTLP asks for hexadecimal ids, but protobuf's own JSON printers write Base64, of either alphabet.
+    private boolean tryReadBase64Id() {
+        if (wordLength < BASE64_ID_DIGITS) {
+            return false;
+        }
+        var text = new String(word, 0, wordLength);
+        if (!BASE64_ID.matcher(text).matches()) {
+            return false;
+        }
+        var id = ByteBuffer.wrap(
+                Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+        idHigh = id.getLong();
+        idLow = id.getLong();
+        return true;
+    }
+
+    private void readHexId() {
+        long high = 0;
+        long low = 0;
+        boolean valid = wordLength == ID_DIGITS;
+        for (int i = 0; valid && i < ID_DIGITS; i++) {
+            int digit = JsonTokens.hexDigit(word[i]);
+            valid = digit >= 0;
+            high = high << 4 | low >>> 60;
+            low = low << 4 | digit;
+        }
+        idHigh = valid ? high : 0;
+        idLow = valid ? low : 0;
+    }
+
+    private void openChild(Token token) throws ExportRefused {
+        require(token == Token.OBJECT_START || token == Token.NULL && level >= REQUEST, "an object");
+        level++;
+        switch (level) {
+            case REQUEST, RESOURCE -> index.open();
+            case SCOPE -> index.openScope(scopeField);
+            default -> {
+                spanStart = tokens.start();
+                idHigh = 0;
+                idLow = 0;
+            }
+        }
+        place = Place.BEFORE_KEY;
+        if (token == Token.NULL) {
+            closeChild();
+        }
+    }
+
+    private void closeChild() throws ExportRefused {
+        if (level == SPAN) {
+            index.addSpan(spanStart, tokens.position(), idHigh, idLow);
+        } else {
+            addOwnMembers();
+            index.close();
+        }
+        level--;
+        place = Place.BEFORE_CHILD;
+    }
+
+    private void addOwnMembers() throws ExportRefused {
+        if (ownStart != NONE) {
+            index.addOwnFields(ownStart, ownEnd);
+            ownStart = NONE;
+        }
+    }
+
+    private void require(boolean holds, String expected) throws ExportRefused {
+        if (!holds) {
+            throw ExportRefused.malformed("JSON", tokens.start(), "a value of another type", expected);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.usher.gateway.data.relay.otlp;
+
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.NONE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.REQUEST;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.RESOURCE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.SCOPE;
+import static dev.usher.gateway.data.relay.otlp.ExportIndex.SPAN;
+
+/// Writes the message of one planned part. It can pause inside a span or a resource. *Confined to one event loop.*
+final class PartWriting implements SplitStage {
+    private static final int ENTRY_PRICE = 30;
+
+    private final BytePages message;
+    private final ExportIndex index;
+    private final EnvelopeSyntax syntax;
+    private final BytePages out;
+    /// The envelope of each level that the part has open.
+    private final int[] envelopes = new int[SPAN];
+
+    private int span;
+    private int spansLeft;
+    /// The level of the next child, which is the number of envelopes whose own fields are written.
+    private int level = REQUEST;
+
+    private boolean inOwnFields;
+    private int range = NONE;
+    private boolean needsSeparator;
+    private int copyPosition;
+    private int copyEnd;
+
+    PartWriting(BytePages message, ExportIndex index, EnvelopeSyntax syntax, PartPlanning.Plan plan, BytePages out) {
+        this.message = message;
+        this.index = index;
+        this.syntax = syntax;
+        this.out = out;
+        span = plan.firstSpan();
+        spansLeft = plan.spans();
+    }
+
+    @Override
+    public boolean advance(StepBudget budget) throws ExportRefused {
+        while (budget.isLeft()) {
+            if (copyPosition < copyEnd) {
+                int count = budget.affordable(1, copyEnd - copyPosition);
+                out.append(message, copyPosition, count);
+                copyPosition += count;
+                budget.spendOnCopy(count);
+                continue;
+            }
+            if (inOwnFields) {
+                nextOwnFields();
+            } else if (spansLeft > 0) {
+                nextChild();
+            } else {
+                closeDownTo(REQUEST);
+                return true;
+            }
+            budget.spend(ENTRY_PRICE);
+        }
+        return false;
+    }
+
+    private void nextOwnFields() throws ExportRefused {
+        separate();
+        if (range == NONE) {
+            syntax.openChildren(out, level, index.scopeField(envelopes[level]));
+            inOwnFields = false;
+            level++;
+        } else {
+            beginCopy(range);
+            range = index.next(range);
+        }
+    }
+
+    /// Begins the next span, or the outermost of its envelopes that is not open.
+    private void nextChild() throws ExportRefused {
+        int scope = index.parent(span);
+        if (level == SPAN && scope != envelopes[SCOPE]) {
+            closeDownTo(index.parent(scope) == envelopes[RESOURCE] ? SCOPE : RESOURCE);
+        }
+        separate();
+        if (level == SPAN) {
+            beginCopy(span);
+            span = index.next(span);
+            spansLeft--;
+            return;
+        }
+        int envelope = scope;
+        for (int above = SCOPE; above > level; above--) {
+            envelope = index.parent(envelope);
+        }
+        // No format states the size of the request.
+        int childBytes = level == REQUEST ? 0 : index.childBytes(span, level);
+        syntax.open(out, level, index.scopeField(envelope), syntax.ownBytes(index, envelope) + childBytes);
+        envelopes[level] = envelope;
+        range = index.firstRange(envelope);
+        inOwnFields = true;
+    }
+
+    private void closeDownTo(int childLevel) throws ExportRefused {
+        for (; level > childLevel; level--) {
+            syntax.close(out);
+        }
+    }
+
+    private void separate() throws ExportRefused {
+        if (needsSeparator) {
+            syntax.separate(out);
+            needsSeparator = false;
+        }
+    }
+
+    private void beginCopy(int spanOrRange) {
+        copyPosition = index.start(spanOrRange);
+        copyEnd = copyPosition + index.length(spanOrRange);
+        needsSeparator = true;
+    }
+}

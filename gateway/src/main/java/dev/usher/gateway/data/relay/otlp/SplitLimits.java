@@ -1,0 +1,39 @@
+package dev.usher.gateway.data.relay.otlp;
+
+/// The limits of one split.
+///
+/// @param exportBytesMax the largest message after decompression
+/// @param partBytesMax the largest message of a part before compression; only a part with one span may be larger
+/// @param gzipParts whether the parts are compressed
+public record SplitLimits(int exportBytesMax, int partBytesMax, boolean gzipParts) {
+    /// The most spans, scopes, resources and runs of other fields between them that an export may have together.
+    public static final int ENTRIES_MAX = 1_000_000;
+
+    /// The deepest nesting of JSON's objects and arrays, and of protobuf's groups.
+    public static final int DEPTH_MAX = 256;
+
+    public static final int PARTS_MAX = 1024;
+
+    /// All parts together may be this many times `exportBytesMax`, because each part repeats resources and scopes.
+    public static final int GROWTH_MAX = 4;
+
+    static final int BYTES_MAX = 1 << 30;
+
+    public static final SplitLimits DEFAULT = new SplitLimits(20 << 20, 4 << 20, false);
+
+    public SplitLimits {
+        requireSize("exportBytesMax", exportBytesMax);
+        requireSize("partBytesMax", partBytesMax);
+    }
+
+    /// The least memory that a message needs while its parts are written. Compressed parts may be very small.
+    public static long memoryFor(long messageBytes, boolean gzipParts) {
+        return gzipParts ? messageBytes : 2 * messageBytes;
+    }
+
+    private static void requireSize(String name, int bytes) {
+        if (bytes < 1 || bytes > BYTES_MAX) {
+            throw new IllegalArgumentException(name + ": " + bytes + " (expected: 1.." + BYTES_MAX + ")");
+        }
+    }
+}
