@@ -144,7 +144,9 @@ function explanation(item, index) {
   const hypothetical = item.kind === 'hypothetical';
   const outcome = item.cause
     ? status('error', `${hypothetical ? 'Would be refused' : 'Refused'}: ${item.cause}`)
-    : status('ok', hypothetical ? 'Would be served' : item.kind === 'live' ? 'Open' : 'Served');
+    : item.accepted === false
+      ? status('error', 'Not accepted')
+      : status('ok', hypothetical ? 'Would be served' : item.kind === 'live' ? 'Open' : 'Served');
   const known = Object.entries({
     Protocol: item.protocol,
     Via: item.peer !== item.source && item.peer,
