@@ -50,6 +50,7 @@ final class StatusPrinter {
         int shown = all.size() < linesMax ? all.size() : linesMax - 2;
         var first = all.stream()
                 .sorted(Comparator.<JsonObject, Boolean>comparing(each -> !troubled.contains(each.getValue("name")))
+                        .thenComparingInt(each -> troubled.indexOf(each.getValue("name")))
                         .thenComparingDouble(each -> -rate(each, "in", "count")))
                 .limit(shown)
                 .sorted(Comparator.comparing(each -> each.getString("name")))

@@ -90,10 +90,12 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                         content(spool),
                         advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK)))
                 : new Finding.Words(name + " cannot use its disk", content(spool), "Mend the disk: " + spool.fault());
+        var subject = subject(listener.clusters());
+        var code = spool.fault() == null ? null : "spool_faulty";
         return new Finding(
                 Finding.State.SPOOLING,
                 Finding.Severity.ERROR,
-                subject(listener.clusters()),
+                new Finding.Subject(listener.name(), subject.clusters(), code, subject.sender(), subject.director()),
                 words,
                 rate(),
                 TrafficUnit.MESSAGES,
@@ -176,12 +178,12 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                 .orElse(subject);
     }
 
-    /// By the growth of `level` since it last fell or was 0; null if it has not grown.
+    /// By the growth of `level` since it was 0, and in an outage since it last fell; null if it has not grown.
     private @Nullable Long secondsUntil(long limit, ToDoubleFunction<Step> level) {
         var levels = listener.steps().stream().mapToDouble(level).toArray();
         int last = levels.length - 1;
         int first = last;
-        while (first > 0 && levels[first - 1] > 0 && levels[first - 1] <= levels[first]) {
+        while (first > 0 && levels[first - 1] > 0 && (down.isEmpty() || levels[first - 1] <= levels[first])) {
             first--;
         }
         double growth = levels[last] - levels[first];

@@ -24,7 +24,7 @@ record BacklogTrend(List<Step> steps) {
     }
 
     boolean grows() {
-        return level(0) > level(steps.size());
+        return level(0) > Math.max(level(RECENT_STEPS), level(steps.size()));
     }
 
     private long level(int stepsBack) {

@@ -62,7 +62,9 @@ record CommonCauses(Map<Finding, ClusterFigures> outages) {
         }
         return subject.director() == null
                 ? hasCode(finding, FAILURE_CODES)
-                : cluster.out().stream().anyMatch(each -> each.director().equals(subject.director()));
+                : finding.state() != Finding.State.SPOOLING
+                        && cluster.out().stream()
+                                .anyMatch(each -> each.director().equals(subject.director()));
     }
 
     /// Without an outage, the first shortage of a listener stands for the others.
@@ -84,7 +86,9 @@ record CommonCauses(Map<Finding, ClusterFigures> outages) {
     }
 
     private static boolean isBacklog(Finding finding) {
+        // A spool with a code has a fault of its own.
         return finding.needsAttention()
+                && finding.subject().code() == null
                 && (finding.state() == Finding.State.HOLDING || finding.state() == Finding.State.SPOOLING);
     }
 

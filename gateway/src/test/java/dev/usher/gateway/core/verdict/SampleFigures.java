@@ -91,7 +91,8 @@ public final class SampleFigures {
     public SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
         steps.add(new ListenerFigures.Step(
                 2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of()));
-        spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, null);
+        var fault = state == SpoolBacklog.State.FAULTY ? "read-only" : null;
+        spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, fault);
         return this;
     }
 

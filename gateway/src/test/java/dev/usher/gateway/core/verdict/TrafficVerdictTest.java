@@ -213,6 +213,16 @@ class TrafficVerdictTest {
             assertThat(first(UP).severity()).as("step " + step).isEqualTo(Severity.WARNING);
         }
         assertThat(first(UP).text()).contains("the backlog grows");
+        assertThat(first(UP).secondsUntilFull()).as("at 5 more a second").isGreaterThan(1000);
+    }
+
+    @Test
+    void aFaultyDiskAndAnAllowListAreNoEffectsOfAnOutage() {
+        figures.fails(DENIED, true, 0, 1).spools(SpoolBacklog.State.FAULTY, 100, 0);
+
+        assertThat(findings(DOWN))
+                .hasSize(3)
+                .allMatch(each -> each.circumstances().effectOf() == null);
     }
 
     @Test

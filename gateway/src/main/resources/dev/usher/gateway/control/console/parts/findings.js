@@ -15,6 +15,7 @@ import { muted, notice } from '../ui/elements.js';
  * @property {boolean} ended
  * @property {?string} effect_of
  * @property {?string} quote
+ * @property {?string} code
  * @property {?string} listener
  * @property {?string} sender
  * @property {?string} director
@@ -31,7 +32,7 @@ const OPEN_MAX = 5;
 export function findingList(findings, severalGateways) {
   const causeOf = (/** @type {Finding} */ finding) => finding.effect_of ?? finding.cause;
   const groups = [...new Set(findings.map(causeOf))].map((cause) => findings.filter((each) => causeOf(each) === cause));
-  const notices = groups.map((group) => causeNotice(group, severalGateways));
+  const notices = groups.filter(([first]) => !hasOwnBanner(first, page.status)).map((group) => causeNotice(group, severalGateways));
   const rest = notices.slice(OPEN_MAX);
   return html`
     <section class="findings" aria-label="Verdict">
@@ -71,6 +72,13 @@ function causeNotice(group, severalGateways) {
   `;
   return notice(LOOKS[state === 'upkeep' ? 'warning' : severity], text, details);
 }
+
+/**
+ * Every page tells of a reload that the console's own gateway has rejected.
+ * @type {(finding: Finding, status: ?{name: string}) => boolean}
+ */
+const hasOwnBanner = ({ code, gateways }, status) =>
+  code === 'reload_rejected' && gateways.every((name) => name === status?.name);
 
 /** @param {Finding} finding */
 function place({ state, severity, gateways }) {
