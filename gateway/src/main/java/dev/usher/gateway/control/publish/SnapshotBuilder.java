@@ -124,7 +124,8 @@ public final class SnapshotBuilder {
                             tls == null ? null : directorTls(tls),
                             ServiceHeaders.of(settings.headers(), settings.pathPrefix()),
                             settings.pathPrefix(),
-                            settings.host()));
+                            settings.host(),
+                            settings.compression() == ServiceSettings.Compression.GZIP));
         });
         return services;
     }

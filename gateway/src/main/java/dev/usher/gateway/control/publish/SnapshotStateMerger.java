@@ -39,8 +39,12 @@ final class SnapshotStateMerger {
         boolean unchanged = sameObjects(last.listeners(), listeners)
                 && sameObjects(last.clusters(), clusters)
                 && last.complete() == config.complete()
+                && last.deviceNames().equals(config.deviceNames())
                 && last.version() > 0;
-        return unchanged ? last : new ConfigurationSnapshot(last.version() + 1, listeners, clusters, config.complete());
+        return unchanged
+                ? last
+                : new ConfigurationSnapshot(
+                        last.version() + 1, listeners, clusters, config.complete(), config.deviceNames());
     }
 
     /// Equal objects have been reused, so comparing references suffices.

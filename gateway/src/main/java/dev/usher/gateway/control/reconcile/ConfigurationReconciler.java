@@ -334,7 +334,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
         var clusters = targets.discovery()
                 .withDirectors(configured, rows.stream().map(DirectorRow::name).toList());
         var config = configBuilder.build(listeners, clusters, complete);
-        targets.publisher().updateConfig(devices.addTo(config, copy), () -> {
+        targets.publisher().updateConfig(devices.addTo(config, listeners, copy), () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {
                 targets.holds().onStoreCopy(copy.drains());

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.reconcile;
 
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.StoreCopy;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
@@ -11,33 +12,57 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the listeners that route by `device_cluster` to which clusters the Devices are assigned. The index is built
-/// again only when a Device has changed. *Confined to one thread at a time.*
+/// Adds the registered Devices to a snapshot: their clusters for listeners that route by `device_cluster`, and their
+/// names for those that export OTLP. *Confined to one thread at a time.*
 final class DeviceAssignments {
-    private List<DeviceRow> indexed = List.of();
-    private Map<IpAddress, ClusterName> byAddress = Map.of();
+    private final Index<ClusterName> clusters = new Index<>(DeviceRow::cluster);
+    private final Index<String> names = new Index<>(DeviceRow::name);
 
-    ConfigurationSnapshot addTo(ConfigurationSnapshot config, @Nullable StoreCopy copy) {
+    ConfigurationSnapshot addTo(
+            ConfigurationSnapshot config, List<ListenerSettings> settings, @Nullable StoreCopy copy) {
+        if (copy == null) {
+            return config;
+        }
         var listeners = new HashMap<>(config.listeners());
-        listeners.replaceAll((_, listener) -> copy != null && RoutingRule.matchDevices(listener.routes())
-                ? listener.withDeviceClusters(index(copy.devices()))
+        listeners.replaceAll((_, listener) -> RoutingRule.matchDevices(listener.routes())
+                ? listener.withDeviceClusters(clusters.of(copy.devices()))
                 : listener);
-        return new ConfigurationSnapshot(config.version(), listeners, config.clusters(), config.complete());
+        boolean needsNames =
+                settings.stream().anyMatch(listener -> listener.protocol().exportsOtlp());
+        return new ConfigurationSnapshot(
+                config.version(),
+                listeners,
+                config.clusters(),
+                config.complete(),
+                needsNames ? names.of(copy.devices()) : Map.of());
     }
 
-    private Map<IpAddress, ClusterName> index(List<DeviceRow> devices) {
-        if (!devices.equals(indexed)) {
-            var next = new HashMap<IpAddress, ClusterName>();
-            for (var device : devices) {
-                if (device.address() != null && device.cluster() != null) {
-                    next.put(IpRange.parse(device.address()).first(), device.cluster());
-                }
-            }
-            byAddress = Collections.unmodifiableMap(next);
-            indexed = devices;
+    /// One property of the Devices by their addresses. It is built again only when a Device has changed.
+    private static final class Index<T> {
+        private final Function<DeviceRow, @Nullable T> property;
+        private List<DeviceRow> indexed = List.of();
+        private Map<IpAddress, T> byAddress = Map.of();
+
+        Index(Function<DeviceRow, @Nullable T> property) {
+            this.property = property;
         }
-        return byAddress;
+
+        Map<IpAddress, T> of(List<DeviceRow> devices) {
+            if (!devices.equals(indexed)) {
+                var next = new HashMap<IpAddress, T>();
+                for (var device : devices) {
+                    var value = property.apply(device);
+                    if (device.address() != null && value != null) {
+                        next.put(IpRange.parse(device.address()).first(), value);
+                    }
+                }
+                byAddress = Collections.unmodifiableMap(next);
+                indexed = devices;
+            }
+            return byAddress;
+        }
     }
 }

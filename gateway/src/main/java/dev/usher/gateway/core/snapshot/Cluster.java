@@ -40,12 +40,14 @@ public record Cluster(
     ///
     /// @param tls null for plain connections
     /// @param pathPrefix null for none
+    /// @param gzip whether OTLP exports of syslog messages are compressed
     public record Service(
             ServiceSettings.Protocol protocol,
             @Nullable DirectorTls tls,
             ServiceHeaders headers,
             @Nullable PathPrefix pathPrefix,
-            DirectorHost host) {
+            DirectorHost host,
+            boolean gzip) {
 
         private static final int HTTP_PORT = 80;
         private static final int HTTPS_PORT = 443;
@@ -59,7 +61,7 @@ public record Cluster(
 
         /// With the sender's path and host.
         public Service(ServiceSettings.Protocol protocol, @Nullable DirectorTls tls, ServiceHeaders headers) {
-            this(protocol, tls, headers, null, new DirectorHost.OfSender());
+            this(protocol, tls, headers, null, new DirectorHost.OfSender(), false);
         }
 
         /// The `Host` for the Director at this address; null for the sender's. A Director that is given by an IP

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.net.IpAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,17 +21,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param version grows with each snapshot
 /// @param complete whether it has all clusters; otherwise the store was not read yet and may hold more
+/// @param deviceNames unmodifiable; empty unless a listener exports OTLP
 public record ConfigurationSnapshot(
         long version,
         Map<ListenerName, ListenerPolicy> listeners,
         Map<ClusterName, Cluster> clusters,
-        boolean complete) {
+        boolean complete,
+        Map<IpAddress, String> deviceNames) {
 
     public static final ConfigurationSnapshot EMPTY = new ConfigurationSnapshot(0, Map.of(), Map.of());
 
     public ConfigurationSnapshot {
         listeners = Map.copyOf(listeners);
         clusters = Map.copyOf(clusters);
+    }
+
+    /// Without names of Devices.
+    public ConfigurationSnapshot(
+            long version,
+            Map<ListenerName, ListenerPolicy> listeners,
+            Map<ClusterName, Cluster> clusters,
+            boolean complete) {
+        this(version, listeners, clusters, complete, Map.of());
     }
 
     /// A complete snapshot.
@@ -84,5 +96,10 @@ public record ConfigurationSnapshot(
 
     public @Nullable Cluster cluster(ClusterName name) {
         return clusters.get(name);
+    }
+
+    /// The name of the Device that is registered with `address`; null for none.
+    public @Nullable String deviceName(IpAddress address) {
+        return deviceNames.get(address);
     }
 }

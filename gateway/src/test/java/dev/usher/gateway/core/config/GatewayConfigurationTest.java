@@ -177,7 +177,8 @@ class GatewayConfigurationTest {
                                         false),
                                 PathPrefix.parse("/otlp"),
                                 new DirectorHost.OfSender(),
-                                TraceSettings.DEFAULT)));
+                                TraceSettings.DEFAULT,
+                                ServiceSettings.Compression.NONE)));
     }
 
     @ParameterizedTest

@@ -20,7 +20,8 @@ public record ServiceSettings(
         HeaderSettings headers,
         @Nullable PathPrefix pathPrefix,
         DirectorHost host,
-        TraceSettings traces) {
+        TraceSettings traces,
+        Compression compression) {
 
     /// The protocol of requests to Directors. Those for a WebSocket always use HTTP/1.1.
     public enum Protocol {
@@ -31,6 +32,12 @@ public record ServiceSettings(
         H2C,
         /// HTTP/2 with TLS.
         H2
+    }
+
+    /// The encoding of the OTLP exports that the gateway makes of syslog messages.
+    public enum Compression {
+        NONE,
+        GZIP
     }
 
     /// How the Directors' certificates are verified.
@@ -104,8 +111,14 @@ public record ServiceSettings(
             .tagged(Since.level(5))
             .doc("With `hash_on: trace_id`, the limits of trace exports and of their parts.");
 
+    private static final Key<Compression> COMPRESSION = Keys.choice("compression", Compression.NONE)
+            .map(given -> given, held -> held == Compression.NONE ? null : held)
+            .tagged(Since.level(6))
+            .doc("Compresses the exports of listeners with `director_protocol: otlp_http`. Requests of senders keep"
+                    + " their own encoding.");
+
     static final Section<ServiceSettings> KEYS = Section.of(
-                    ServiceSettings.class, PROTOCOL, TLS, HEADERS, PATH_PREFIX, HOST, TRACES)
+                    ServiceSettings.class, PROTOCOL, TLS, HEADERS, PATH_PREFIX, HOST, TRACES, COMPRESSION)
             .derive("tls", values -> values.get(TLS).toTls())
             .getter("tls", service -> TlsSection.of(service.tls));
 
@@ -118,19 +131,19 @@ public record ServiceSettings(
 
     /// With the sender's path and host.
     public ServiceSettings(Protocol protocol, @Nullable Tls tls, HeaderSettings headers) {
-        this(protocol, tls, headers, null, new DirectorHost.OfSender(), TraceSettings.DEFAULT);
+        this(protocol, tls, headers, null, new DirectorHost.OfSender(), TraceSettings.DEFAULT, Compression.NONE);
     }
 
     ServiceSettings withHeaders(HeaderSettings next) {
-        return new ServiceSettings(protocol, tls, next, pathPrefix, host, traces);
+        return new ServiceSettings(protocol, tls, next, pathPrefix, host, traces, compression);
     }
 
     ServiceSettings withTls(Tls next) {
-        return new ServiceSettings(protocol, next, headers, pathPrefix, host, traces);
+        return new ServiceSettings(protocol, next, headers, pathPrefix, host, traces, compression);
     }
 
     ServiceSettings withPathAndHost(PathPrefix nextPrefix, DirectorHost nextHost) {
-        return new ServiceSettings(protocol, tls, headers, nextPrefix, nextHost, traces);
+        return new ServiceSettings(protocol, tls, headers, nextPrefix, nextHost, traces, compression);
     }
 
     /// The TLS settings in which a fixed host stands for a missing server name; null for plain connections.

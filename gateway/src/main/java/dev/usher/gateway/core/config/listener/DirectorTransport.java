@@ -11,17 +11,13 @@ import java.util.List;
 
 /// How a UDP listener sends to its Directors. With UDP, the other components have their defaults and no effect.
 record DirectorTransport(
-        Protocol directorProtocol, DirectorFraming directorFraming, boolean resend, Confirmations messages) {
+        DirectorProtocol directorProtocol, DirectorFraming directorFraming, boolean resend, Confirmations messages) {
 
-    enum Protocol {
-        UDP,
-        TCP
-    }
-
-    private static final Key<Protocol> PROTOCOL = choice("director_protocol", Protocol.UDP)
+    private static final Key<DirectorProtocol> PROTOCOL = choice("director_protocol", DirectorProtocol.UDP)
             .doc("How Directors get the datagrams. With `tcp`, each datagram is one syslog message on a connection"
-                    + " that Devices share, and the target, the fallback and the copy are TCP services. Only `tcp`"
-                    + " allows `director_framing`, `resend` and `messages`.");
+                    + " that Devices share, and the target, the fallback and the copy are TCP services. With"
+                    + " `otlp_http`, each is a record of an OTLP log export, and they are HTTP services. `udp` does not"
+                    + " allow `director_framing`, `resend` and `messages`.");
 
     static final Section<DirectorTransport> KEYS = Section.of(
             DirectorTransport.class,
@@ -37,7 +33,7 @@ record DirectorTransport(
 
     private static <T> Key<T> withTcp(Key<T> key) {
         return key.onlyIf(
-                values -> values.get(PROTOCOL) == Protocol.TCP,
+                values -> values.get(PROTOCOL) != DirectorProtocol.UDP,
                 "has no effect (expected: together with director_protocol: tcp)");
     }
 }

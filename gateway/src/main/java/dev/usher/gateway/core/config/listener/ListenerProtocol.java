@@ -25,9 +25,15 @@ public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListen
     /// Whether clients send a token when the cluster asks for one, without the listener saying how.
     boolean carriesTokens();
 
-    /// Null unless Directors get syslog messages over TCP.
+    /// Null unless Directors get syslog messages by TCP or OTLP.
     default @Nullable SyslogSettings syslog() {
         return null;
+    }
+
+    /// Whether the services of this listener's routes get its syslog messages in HTTP requests.
+    default boolean exportsOtlp() {
+        var syslog = syslog();
+        return syslog != null && syslog.exportsOtlp();
     }
 
     /// Whether the services of this listener's routes are UDP ports.

@@ -10,13 +10,15 @@ import static dev.usher.foundation.setting.Keys.section;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a listener finds syslog messages, sends them over TCP, and how long it keeps them.
+/// How a listener finds syslog messages, sends them by TCP or OTLP, and how long it keeps them.
 ///
 /// @param framing `NONE` for a UDP listener, where each datagram is one message
 public record SyslogSettings(
         Framing framing,
+        DirectorProtocol directorProtocol,
         DirectorFraming directorFraming,
         boolean spread,
         boolean shareConnections,
@@ -45,6 +47,10 @@ public record SyslogSettings(
     static final Section<SyslogSettings> KEYS = Section.of(
             SyslogSettings.class,
             FRAMING,
+            choice("director_protocol", List.of(DirectorProtocol.TCP, DirectorProtocol.OTLP_HTTP))
+                    .orElse(DirectorProtocol.TCP)
+                    .doc("How Directors get the messages. With `otlp_http`, which needs `framing`, each is a record of"
+                            + " an OTLP log export, and the target, the fallback and the copy are HTTP services."),
             withFraming(choice("director_framing", DirectorFraming.AS_RECEIVED))
                     .doc("The framing for Directors: as_received, octet_counted, or lf, for which a line feed within"
                             + " a message becomes a space."),
@@ -122,6 +128,11 @@ public record SyslogSettings(
                         .doc("Says that the Directors are collectors which end a silent connection after this time."
                                 + " It is needed only below 4s, where such a collector looks like a proxy whose"
                                 + " collector is down."));
+    }
+
+    /// Whether messages go to Directors as OTLP log records. They are then always sent again, and Devices share.
+    public boolean exportsOtlp() {
+        return directorProtocol == DirectorProtocol.OTLP_HTTP;
     }
 
     /// Without resending, a Device that breaks a connection would cost the others their messages.

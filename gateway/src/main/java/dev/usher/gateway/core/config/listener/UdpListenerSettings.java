@@ -159,7 +159,7 @@ public record UdpListenerSettings(
 
     @Override
     public boolean sendsDatagrams() {
-        return transport.directorProtocol() == DirectorTransport.Protocol.UDP;
+        return transport.directorProtocol() == DirectorProtocol.UDP;
     }
 
     @Override
@@ -169,7 +169,10 @@ public record UdpListenerSettings(
         }
         return new SyslogSettings(
                 SyslogSettings.Framing.NONE,
-                transport.directorFraming(),
+                transport.directorProtocol(),
+                transport.directorProtocol() == DirectorProtocol.OTLP_HTTP
+                        ? SyslogSettings.DirectorFraming.OCTET_COUNTED
+                        : transport.directorFraming(),
                 session == SessionMode.NONE,
                 true,
                 transport.resend(),
