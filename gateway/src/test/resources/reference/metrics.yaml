@@ -120,6 +120,8 @@ metrics:
   usher_udp_session_moves_total: The number of times that a UDP session left its Director and continued at another one.
   usher_udp_sessionless_datagrams_total: The number of datagrams that were relayed without a session, because a limit of sessions was reached.
   usher_udp_sessions: The number of open UDP sessions.
+  usher_unclean_end_messages: About how many messages the process before this one had only in memory, if it ended uncleanly, and otherwise 0.
+  usher_unclean_end_timestamp_seconds: When the process before this one was last alive, in seconds since the epoch, if it ended uncleanly, and otherwise 0.
 labels:
   area: Whether a memory pool belongs to the `heap` or is `nonheap`.
   cause: Why a Director is down, in one word such as `timeout`, `ejected` or `sidecar_check`. It is empty in other conditions.

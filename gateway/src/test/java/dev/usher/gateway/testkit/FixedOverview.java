@@ -6,9 +6,12 @@ import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
 import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
+import dev.usher.gateway.core.verdict.Trouble;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +23,14 @@ public final class FixedOverview implements GatewayOverview {
     public Runnable observer = () -> {};
     public List<SenderRate> top = List.of();
     public List<SilentSender> silent = List.of();
+
+    /// Ends a step in which the listener `syslog` has lost 40 messages of 0.0.0.7.
+    public void loseAt(long epochMillis) {
+        var loss = new Trouble(true, Trouble.RECEIVE_BUFFER, TrafficUnit.MESSAGES, null);
+        listeners = List.of(new SampleFigures().fails(loss, true, 0, 1).build());
+        history = new History(epochMillis, Map.of());
+        observer.run();
+    }
 
     public static GatewayReport emptyReport(String version) {
         return new GatewayReport(

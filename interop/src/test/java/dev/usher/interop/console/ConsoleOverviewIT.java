@@ -85,6 +85,31 @@ class ConsoleOverviewIT extends BrowserTestCase {
         }
     }
 
+    @Test
+    void incidentsAreListedWithTheirSendersOnWideAndNarrowScreens() throws IOException {
+        var listener = """
+        {name: audit, protocol: udp, address: '127.0.0.1:%d', target: {cluster: audit}, spool: {size: 16MiB}, \
+        limits: {messages_per_second_per_source: 100}}""".formatted(port + 1);
+        try (var gateway = new ConsoleGateway(listener)) {
+            var page = open(login(gateway, ConsoleUser.ADMIN), "/");
+            assertThat(page.locator("main")).containsText("None in this period. Incidents are known since");
+            gateway.declare(clusters());
+            var _ = send("127.0.0.5", port + 1, 30);
+            var _ = send("127.0.0.7", port + 1, 250);
+
+            assertThat(page.locator("main")).containsText("Earlier: lost ");
+            var table = "table[aria-label='Incidents']";
+            page.locator(table).scrollIntoViewIfNeeded();
+            look(page, "incidents", table, "127.0.0.5");
+            page.getByLabel("Period").selectOption("7d");
+            page.setViewportSize(390, 844);
+            page.locator(table).scrollIntoViewIfNeeded();
+            look(page, "incidents-narrow", table, "exceed a rate limit");
+            ConsoleLocators.assertUsable(page);
+            page.close();
+        }
+    }
+
     private void aFlooderFollowsASenderThatFallsSilent(ConsoleGateway gateway, Page page) throws IOException {
         var earlier = send("127.0.0.3", port, 90);
         gateway.api()

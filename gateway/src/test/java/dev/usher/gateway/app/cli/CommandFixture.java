@@ -24,6 +24,7 @@ import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.ListenerDevices;
+import dev.usher.gateway.testkit.FixedOverview;
 import dev.usher.membership.protocol.proto.Status;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -52,6 +53,7 @@ abstract class CommandFixture {
     final FakeTicker time = new FakeTicker();
     final Map<String, String> environment = new HashMap<>();
     private final ClusterStateTracker states = new ClusterStateTracker(List.of(ClusterFixtures.cluster(3)), time);
+    final FixedOverview incidentSource = new FixedOverview();
     final Path folder;
     final StoredTestEstate estate;
     CommandEnvironment.Sleeper sleeper = time::advance;
@@ -98,6 +100,7 @@ abstract class CommandFixture {
                 () -> "",
                 List.of(),
                 time);
+        dependencies.incidents().observe(incidentSource);
         var server = AdminServer.start(
                         vertx,
                         AdminServerBinding.plainHttp("127.0.0.1", 0),

@@ -17,6 +17,7 @@ import dev.usher.gateway.control.authentication.LoginAuthenticator;
 import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
+import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.core.config.process.ApiTokenSettings;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
@@ -137,6 +138,10 @@ public final class TestAdminServer {
 
     public ClusterStateTracker clusterStates() {
         return dependencies.clusterStates();
+    }
+
+    public IncidentLog incidents() {
+        return dependencies.incidents();
     }
 
     public EventBroadcaster events() {
