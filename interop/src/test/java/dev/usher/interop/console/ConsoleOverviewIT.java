@@ -99,11 +99,9 @@ class ConsoleOverviewIT extends BrowserTestCase {
 
             assertThat(page.locator("main")).containsText("Earlier: lost ");
             var table = "table[aria-label='Incidents']";
-            page.locator(table).scrollIntoViewIfNeeded();
             look(page, "incidents", table, "127.0.0.5");
             page.getByLabel("Period").selectOption("7d");
             page.setViewportSize(390, 844);
-            page.locator(table).scrollIntoViewIfNeeded();
             look(page, "incidents-narrow", table, "exceed a rate limit");
             ConsoleLocators.assertUsable(page);
             page.close();

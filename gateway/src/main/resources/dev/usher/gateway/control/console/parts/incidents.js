@@ -1,5 +1,5 @@
 // The Overview's line and list of past losses, refusals, spooling, fallbacks and unclean ends.
-import { get, session } from '../api.js';
+import { get } from '../api.js';
 import { capitalised, duration, number, time, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { query, setQuery } from '../page.js';
@@ -15,7 +15,6 @@ import { filterSelect } from '../ui/list.js';
  */
 
 const DAY_MS = 86_400_000;
-const RELOAD_MS = 4000;
 const FIRST_ROWS = 5;
 const ROWS_MAX = 1000;
 const SENDERS_MAX = 3;
@@ -23,26 +22,14 @@ const SENDERS_MAX = 3;
 /** @type {Record<string, number>} */
 const DAYS = { '7d': 7, '30d': 30 };
 
-/**
- * Returns a function that loads the incidents, less often than the Overview polls its rates.
- * @returns {() => Promise<?Incidents>} null from an older gateway behind the same address
- */
-export function incidentLoader() {
-  /** @type {?{search: string, user: unknown, at: number, result: ?Incidents}} */
-  let last = null;
-  return async () => {
-    const { search } = location;
-    if (last?.search === search && last.user === session.user && performance.now() - last.at < RELOAD_MS)
-      return last.result;
-    const from = new Date(Date.now() - (Number(DAYS[query().since]) || 1) * DAY_MS).toISOString();
-    const limit = query().incidents === 'all' ? ROWS_MAX : FIRST_ROWS;
-    const result = await get('/incidents', { from, limit }).catch((error) => {
-      if (error.status === 404) return null;
-      throw error;
-    });
-    last = { search, user: session.user, at: performance.now(), result };
-    return result;
-  };
+/** @returns {Promise<?Incidents>} null from an older gateway behind the same address */
+export function loadIncidents() {
+  const from = new Date(Date.now() - (Number(DAYS[query().since]) || 1) * DAY_MS).toISOString();
+  const limit = query().incidents === 'all' ? ROWS_MAX : FIRST_ROWS;
+  return get('/incidents', { from, limit }).catch((error) => {
+    if (error.status === 404) return null;
+    throw error;
+  });
 }
 
 /** @param {?Incidents} incidents */
@@ -52,7 +39,7 @@ export const earlierNotice = (incidents) =>
 /** @param {Incident} incident */
 function whenCell({ kind, started_at: start, ended_at: end, ongoing }) {
   const length = ongoing ? 'until now' : `for ${duration(Date.parse(end) - Date.parse(start))}`;
-  return html`${time(start)} ${kind === 'unclean_end' ? nothing : muted(length)}`;
+  return html`${time(start)}<br />${kind === 'unclean_end' ? nothing : muted(length)}`;
 }
 
 /** @param {Incident} incident */
@@ -81,14 +68,14 @@ export function incidentSection(incidents) {
   const { items, total } = incidents;
   /** @type {import('../ui/elements.js').Columns<Incident>} */
   const columns = [
-    ['When', whenCell, 'wraps'],
-    ['Kind', kindCell],
-    ['Where', ({ listener, gateway }) => (listener ? `${listener} at ${gateway}` : gateway), 'wraps line'],
-    ['What happened', ({ effect, cause }) => html`${capitalised(effect)}<br />${muted(cause)}`, 'wraps line'],
-    items.some(({ senders }) => senders.length) && ['Senders most affected', sendersCell, 'wraps line'],
+    ['When', whenCell],
+    ['Kind', kindCell, 'line'],
+    ['Where', ({ listener, gateway }) => (listener ? `${listener} at ${gateway}` : gateway), 'grow'],
+    ['What happened', ({ effect, cause }) => html`${capitalised(effect)}<br />${muted(cause)}`, 'grow'],
+    items.some(({ senders }) => senders.length) && ['Senders most affected', sendersCell, 'grow'],
   ];
   return html`
-    <section>
+    <section class="incidents">
       <div class="head">
         <h2>Incidents</h2>
         <div class="end">

@@ -4,7 +4,7 @@ import { number, size, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page, query } from '../page.js';
 import { findingList } from '../parts/findings.js';
-import { earlierNotice, incidentLoader, incidentSection } from '../parts/incidents.js';
+import { earlierNotice, incidentSection, loadIncidents } from '../parts/incidents.js';
 import { badRate, coverageText, silentSection, topTable } from '../parts/senders.js';
 import { muted, notice, table } from '../ui/elements.js';
 import { filterSelect } from '../ui/list.js';
@@ -46,8 +46,6 @@ const COLUMNS = [
   ['Waiting now', ({ waiting }) => number(waiting), 'number labelled'],
   ['In the spool', ({ spooled }) => number(spooled), 'number labelled'],
 ];
-
-const loadIncidents = incidentLoader();
 
 export const overview = () => ({
   title: 'Overview',
