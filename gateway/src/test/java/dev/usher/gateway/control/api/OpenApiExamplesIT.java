@@ -31,6 +31,7 @@ class OpenApiExamplesIT {
             "getStatus",
             "getOverview",
             "listSenders",
+            "listIncidents",
             "listGateways",
             "explain",
             "getOpenApi",
