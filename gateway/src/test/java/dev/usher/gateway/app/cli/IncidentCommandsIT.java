@@ -37,7 +37,7 @@ class IncidentCommandsIT extends CommandFixture {
                 "get Incident --since=7days",
                 "get incidents --since 1w",
                 "get incidents --listener syslog --cluster logs")) {
-            assertThat(run(line).ok()).containsSubsequence("syslog", "lost 40 messages", "overflows", "0.0.0.7 (40)");
+            assertThat(run(line).ok()).containsSubsequence("syslog", "lost 40 messages", "overflowed", "0.0.0.7 (40)");
         }
         assertThat(run("get incidents --since 48h").err()).contains("No incidents match", "knows of them since");
         assertThat(new JsonObject(run("get incidents -o json").ok()).getInteger("total"))
