@@ -222,20 +222,16 @@ tests:
     promql_expr_test:
       - {eval_time: 35m, expr: 'count_over_time(ALERTS{alertstate="firing"}[35m])', exp_samples: []}
 
-  - name: failed requests and failed gRPC calls add up
+  - name: lost, refused and redirected requests add up, and those of strangers start nothing
     interval: 1m
     input_series:
-      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="2xx"}', values: 0+570x40}
-      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="2xx"}', values: 0+570x40}
-      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="5xx"}', values: 0+30x15 450x25}
-      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="5xx"}', values: 0+30x15 450x25}
-      - {series: 'usher_grpc_calls_total{instance="a", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
-      - {series: 'usher_grpc_calls_total{instance="b", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+30x15 450x25}
-      # A stranger's refused requests and calls, which must not change the share.
-      - {series: 'usher_requests_total{instance="c", listener="agents", cluster="west", code_class="4xx"}', values: 0+90000x40}
-      - {series: 'usher_grpc_calls_total{instance="c", listener="agents", cluster="west", grpc_status="UNAUTHENTICATED"}', values: 0+60000x40}
-      - {series: 'usher_refused_total{instance="a", listener="agents", reason="director_drained"}', values: 0x40}
-      - {series: 'usher_refused_total{instance="b", listener="agents", reason="director_drained"}', values: 0x40}
+      - {series: 'usher_request_outcomes_total{instance="a", listener="agents", cluster="west", outcome="delivered"}', values: 0+810x40}
+      - {series: 'usher_request_outcomes_total{instance="a", listener="agents", cluster="west", outcome="lost"}', values: 0+30x15 450x25}
+      - {series: 'usher_request_outcomes_total{instance="b", listener="agents", cluster="west", outcome="refused"}', values: 0+30x15 450x25}
+      - {series: 'usher_request_outcomes_total{instance="b", listener="agents", cluster="west", outcome="redirected"}', values: 0+30x15 450x25}
+      - {series: 'usher_findings{instance="a", listener="agents", cluster="west", state="refusing", severity="warning", code="status_429"}', values: 1x15}
+      - {series: 'usher_request_outcomes_total{instance="a", listener="agents", cluster="east", outcome="refused"}', values: 0+9000x40}
+      - {series: 'usher_findings{instance="a", listener="agents", cluster="east", state="refusing", severity="warning", code="token_unknown"}', values: 1x40}
     alert_rule_test:
       - {eval_time: 4m, alertname: UsherRequestsFailing, exp_alerts: []}
       - eval_time: 10m
@@ -722,8 +718,7 @@ tests:
       - {series: 'usher_director_condition{instance="b", cluster="west", director="d1", condition="drained"}', values: '_x15 1x45'}
       - {series: 'usher_cluster_quorum_state{instance="a", cluster="west", state="forming"}', values: '_x22 1 stale'}
       - {series: 'usher_cluster_quorum_state{instance="b", cluster="west", state="reached"}', values: 1x60}
-      - {series: 'usher_requests_total{instance="b", listener="agents", cluster="west", code_class="2xx"}', values: 0+20x60}
-      - {series: 'usher_grpc_calls_total{instance="b", listener="agents", cluster="west", grpc_status="UNAVAILABLE"}', values: 0+20x60}
+      - {series: 'usher_request_outcomes_total{instance="b", listener="agents", cluster="west", outcome="refused"}', values: 0+20x60}
       - {series: 'usher_refused_total{instance="b", listener="agents", reason="director_drained"}', values: 0+15x60}
       - {series: 'usher_refused_total{instance="b", listener="agents", reason="rebalanced"}', values: 0+5x60}
       - {series: 'usher_frames_total{instance="b", listener="syslog", outcome="possibly_duplicated"}', values: 0+9x60}
@@ -737,8 +732,8 @@ tests:
       - {series: 'usher_cluster_condition{instance="a", cluster="west", condition="disabled", severity="inactive"}', values: 1x30}
       - {series: 'usher_director_condition{instance="a", cluster="west", director="d1", condition="down", cause="refused"}', values: 1x30}
       - {series: 'usher_cluster_quorum_state{instance="a", cluster="west", state="lost"}', values: 1x30}
-      - {series: 'usher_requests_total{instance="a", listener="agents", cluster="west", code_class="5xx"}', values: 0+60x30}
-      - {series: 'usher_refused_total{instance="a", listener="agents", reason="director_drained"}', values: 0x30}
+      - {series: 'usher_request_outcomes_total{instance="a", listener="agents", cluster="west", outcome="refused"}', values: 0+60x30}
+      - {series: 'usher_findings{instance="a", listener="agents", cluster="west", state="refusing", severity="warning", code="cluster_disabled"}', values: 1x30}
       - {series: 'usher_tokens{instance="a", cluster="west", state="expiring"}', values: 1x30}
       - {series: 'usher_cluster_quorum_state{instance="a", cluster="east", state="unused"}', values: 1x30}
     promql_expr_test:

@@ -108,20 +108,12 @@ groups:
           summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} has messages that no listener replays.
           runbook_url: docs/operate/runbooks.md#usherspoolorphaned
 
-      # Most gRPC calls that fail have the HTTP status 200. Streams that the gateway ends on purpose are no failures.
-      # Refused requests and calls (4xx) are not in the total, or anybody could silence the alert with them. A call that
-      # the gateway itself fails is also a 5xx and counts twice, so for gRPC the share may be up to twice too high.
+      # The findings tell failures from drains and port scans. Requests of strangers can neither start nor silence it.
       - alert: UsherRequestsFailing
         expr: |
-          (
-            sum by (listener, cluster) (
-              rate(usher_requests_total{code_class="5xx"}[2m])
-              or rate(usher_grpc_calls_total{grpc_status=~"UNAVAILABLE|INTERNAL|UNKNOWN|DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED|DATA_LOSS"}[2m])
-            )
-            - on (listener) group_left ()
-            sum by (listener) (rate(usher_refused_total{reason=~"director_drained|rebalanced|shutting_down|route_changed"}[2m]))
-          )
-          / sum by (listener, cluster) (rate(usher_requests_total{code_class!="4xx"}[2m])) > 0.05
+          sum by (listener, cluster) (rate(usher_request_outcomes_total{outcome!="delivered"}[2m]))
+          / sum by (listener, cluster) (rate(usher_request_outcomes_total[2m])) > 0.05
+          and on (listener, cluster) max_over_time(usher_findings{severity=~"error|warning", code!~"|acl_denied|token_.*"}[2m])
           unless on (cluster) usher_cluster_condition{condition="disabled"}
         for: 5m
         keep_firing_for: 3m

@@ -4,7 +4,9 @@ import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.condition.ClusterConditionRules;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.core.exchange.GrpcStatus;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.Trouble;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,6 +61,8 @@ final class ExportedNames {
         Stream.of(GrpcStatus.values())
                 .map(GrpcStatus::name)
                 .forEach(status -> add("usher_grpc_calls_total", "grpc_status", status));
+        Stream.of(RejectionCause.values()).forEach(each -> add("usher_findings", "code", each.code()));
+        add("usher_findings", "code", Trouble.STATUS + 429);
         add("usher_director_condition", "cause", "timeout");
     }
 
