@@ -11,7 +11,10 @@ public enum ExchangeOutcome {
     /// A trace export that the gateway has split, and of which Directors rejected some spans.
     PARTLY_REJECTED(Fate.LOST, Fault.UNCLEAR),
     REDIRECTED(Fate.REDIRECTED, Fault.UNCLEAR),
-    /// The Director finds fault with the request.
+    /// The Director finds fault with the data.
+    INVALID(Fate.LOST, Fault.UNCLEAR),
+    TOO_LARGE(Fate.LOST, Fault.UNCLEAR),
+    /// The Director finds fault with the request's path, type or credentials.
     REJECTED(Fate.LOST, Fault.UNCLEAR),
     /// The Director lacks the method or the version of HTTP.
     UNSUPPORTED(Fate.LOST, Fault.UNCLEAR),
@@ -30,6 +33,8 @@ public enum ExchangeOutcome {
     UNAVAILABLE(Fate.REFUSED, Fault.DIRECTOR),
     /// What stands behind the Director has failed.
     FAILED(Fate.REFUSED, Fault.DIRECTOR),
+    /// The same with a time to wait.
+    FAILED_FOR_NOW(Fate.REFUSED, Fault.DIRECTOR),
     INTERNAL_ERROR(Fate.LOST, Fault.DIRECTOR),
     /// An internal error with a time to wait, which senders do not read.
     BUSY_ERROR(Fate.LOST, Fault.DIRECTOR),
@@ -88,7 +93,9 @@ public enum ExchangeOutcome {
         return switch (status) {
             case 0 -> ABANDONED;
             case 304 -> ACCEPTED;
+            case 400, 422 -> INVALID;
             case 408 -> REQUEST_TIMEOUT;
+            case 413 -> TOO_LARGE;
             case 429 -> THROTTLED;
             case 501, 505 -> UNSUPPORTED;
             case 502, 504 -> FAILED;
@@ -112,20 +119,17 @@ public enum ExchangeOutcome {
             case UNAVAILABLE -> UNAVAILABLE;
             case DATA_LOSS -> FAILED;
             case UNKNOWN, INTERNAL -> INTERNAL_ERROR;
-            case INVALID_ARGUMENT,
-                    NOT_FOUND,
-                    ALREADY_EXISTS,
-                    PERMISSION_DENIED,
-                    FAILED_PRECONDITION,
-                    UNIMPLEMENTED,
-                    UNAUTHENTICATED -> REJECTED;
+            case INVALID_ARGUMENT -> INVALID;
+            case NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED, FAILED_PRECONDITION, UNIMPLEMENTED, UNAUTHENTICATED ->
+                REJECTED;
         };
     }
 
     private ExchangeOutcome withTimeToWait() {
         return switch (this) {
             case EXHAUSTED -> THROTTLED;
-            case UNAVAILABLE, FAILED, DEADLINE_EXCEEDED -> BUSY;
+            case UNAVAILABLE -> BUSY;
+            case FAILED, DEADLINE_EXCEEDED -> FAILED_FOR_NOW;
             case INTERNAL_ERROR -> BUSY_ERROR;
             default -> this;
         };

@@ -70,13 +70,14 @@ public record Cluster(
             return switch (host) {
                 case DirectorHost.OfSender _ -> null;
                 case DirectorHost.Fixed fixed -> fixed.toString();
-                case DirectorHost.OfDirector _ -> {
-                    var name =
-                            tls == null || HostSyntax.parseLiteral(address) == null ? address : tls.serverName(address);
-                    yield DirectorHost.authority(
-                            name.replaceFirst("\\.$", ""), port == (tls == null ? HTTP_PORT : HTTPS_PORT) ? 0 : port);
-                }
+                case DirectorHost.OfDirector _ -> hostOfDirector(address, port);
             };
+        }
+
+        public String hostOfDirector(String address, int port) {
+            var name = tls == null || HostSyntax.parseLiteral(address) == null ? address : tls.serverName(address);
+            return DirectorHost.authority(
+                    name.replaceFirst("\\.$", ""), port == (tls == null ? HTTP_PORT : HTTPS_PORT) ? 0 : port);
         }
     }
 

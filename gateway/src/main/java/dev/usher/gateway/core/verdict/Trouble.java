@@ -27,6 +27,7 @@ public record Trouble(
     public static final String COPY_DROPPED = "copy_dropped";
     public static final String ABANDONED = "abandoned";
     public static final String SPANS_REJECTED = "spans_rejected";
+    public static final String RECORDS_REJECTED = "records_rejected";
     public static final String NOT_SPLIT = "not_split";
 
     /// The cause `overloaded` at a time when the gateway was short of memory.

@@ -88,7 +88,10 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 ? now / ListenerFigures.secondsOf(present)
                 : total / ListenerFigures.secondsOf(listener.steps());
         var suspect = listener.lastSuspect().filter(_ -> trouble.code().equals(Trouble.POSSIBLY_LOST));
-        var words = suspect.map(each -> TroubleWords.of(each, advice)).orElseGet(() -> TroubleWords.of(trouble));
+        var words = suspect.map(each -> TroubleWords.of(each, advice))
+                .orElseGet(() -> listener.unit() == TrafficUnit.MESSAGES
+                        ? TroubleWords.ofExport(trouble)
+                        : TroubleWords.of(trouble));
         var verbs = verbs(trouble);
         var effect = ended
                 ? "%s %s in the last minute"
@@ -120,7 +123,10 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     }
 
     /// In the present and in the past.
-    private static List<String> verbs(Trouble trouble) {
+    private List<String> verbs(Trouble trouble) {
+        if (listener.unit() == TrafficUnit.MESSAGES && trouble.unit() == TrafficUnit.REQUESTS) {
+            return List.of("repeating", "repeated");
+        }
         if (TroubleWords.isRedirect(trouble)) {
             return List.of("redirecting", "redirected");
         }

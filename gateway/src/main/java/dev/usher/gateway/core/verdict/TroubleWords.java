@@ -47,6 +47,19 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                 Nature.FINAL, "a Director of %s {does not|did not} take some messages", suspect.nextStep(advice));
     }
 
+    /// For a listener that sends its messages by OTLP, where the gateway itself acts on a Director's answer.
+    static TroubleWords ofExport(Trouble trouble) {
+        var words = of(trouble);
+        return trouble.code().startsWith(Trouble.STATUS)
+                ? new TroubleWords(
+                        words.nature,
+                        words.template,
+                        trouble.lost()
+                                ? "They accept other messages. Check these at their sender, or the Directors' limits."
+                                : "The messages are kept. Check the service's path and headers, and the Directors' limits.")
+                : words;
+    }
+
     static TroubleWords of(Trouble trouble) {
         var code = trouble.code();
         if (code.startsWith(Trouble.STATUS)) {
@@ -101,6 +114,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.FINAL,
                         "Directors of %s {reject|rejected} a part of the spans",
                         "The access log names the Director and its answer. Senders do not repeat those spans.");
+            case Trouble.RECORDS_REJECTED ->
+                new TroubleWords(Nature.FINAL, "Directors of %s {reject|rejected} a part of the messages", READ_LOGS);
             case Trouble.NOT_SPLIT ->
                 new TroubleWords(
                         Nature.PARTIAL,

@@ -11,6 +11,7 @@ public final class InFlightSlot {
     private boolean held = true;
     private boolean atEndpoint = true;
     private boolean idle;
+    private boolean counted = true;
     private long sentBytes;
     private long receivedBytes;
 
@@ -29,6 +30,15 @@ public final class InFlightSlot {
     public static InFlightSlot acquireIdle(EndpointHealth endpoint) {
         var slot = acquire(endpoint);
         slot.setIdle(true);
+        return slot;
+    }
+
+    /// For messages whose requests have slots of their own. Only drains wait for it.
+    public static InFlightSlot acquireUncounted(EndpointHealth endpoint) {
+        endpoint.director().countAwaited(1);
+        var slot = new InFlightSlot(endpoint);
+        slot.atEndpoint = false;
+        slot.counted = false;
         return slot;
     }
 
@@ -80,7 +90,11 @@ public final class InFlightSlot {
         if (held) {
             leaveEndpoint();
             held = false;
-            director().countEnded(failed, atFault);
+            if (counted) {
+                director().countEnded(failed, atFault);
+            } else {
+                director().countAwaited(-1);
+            }
         }
     }
 }

@@ -81,6 +81,14 @@ public final class ListenerCounts {
         tally.onImpaired(trouble, sender, count);
     }
 
+    /// @param occurrences those that are not counted otherwise
+    synchronized void blame(Trouble trouble, TrafficCounter.Answered cause, int occurrences) {
+        if (original == null) {
+            tally.onImpaired(trouble, null, occurrences);
+            tally.blame(trouble, cause.director(), cause.quote());
+        }
+    }
+
     void addRejections(RejectionCause cause, long number) {
         var count = rejections.get(cause);
         (count == null ? rejections.computeIfAbsent(cause, _ -> new LongAdder()) : count).add(number);

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
@@ -28,6 +29,12 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
             return null;
         }
     }
+
+    /// Why a Director has not accepted an export, or a part of one.
+    ///
+    /// @param code that of a [Trouble]
+    public record Answered(
+            String code, DirectorName director, @Nullable String quote) {}
 
     /// To be called before anything else is reported of the messages.
     ///
@@ -95,6 +102,27 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         if (messages > 0 && !listener.isOfCopy()) {
             tally().attribute(loss(Trouble.POSSIBLY_LOST), sender, messages);
         }
+    }
+
+    /// A Director rejects messages of an export for good.
+    ///
+    /// @param reached whether an earlier attempt may have brought them to a Director
+    public void onRejected(Answered cause, long messages, @Nullable IpAddress sender, boolean reached) {
+        if (messages == 0) {
+            return;
+        }
+        if (reached) {
+            onSettled(messages);
+            lose(Count.POSSIBLY_LOST, cause.code, messages, sender);
+        } else {
+            onDropped(cause.code, messages, sender);
+        }
+        listener.blame(loss(cause.code), cause, 0);
+    }
+
+    /// The messages of an export will be sent again.
+    public void onExportRefused(Answered cause) {
+        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1);
     }
 
     public void onTruncated(IpAddress sender) {

@@ -22,7 +22,11 @@ final class CompanyChoice {
     /// The backlogs of a connection that keeps breaking are divided by four, at most so many times.
     private static final int DIVISIONS_MAX = 10;
 
+    /// The records of an export cannot disturb each other.
+    private static final Company ANY = new Company(Company.Kind.QUIET, false, 0);
+
     private final BacklogOwner owner;
+    private final boolean exports;
     private final boolean mayShare;
     private final long number;
     private long secondNanos;
@@ -38,6 +42,7 @@ final class CompanyChoice {
 
     CompanyChoice(SyslogSettings settings, UpstreamCallbacks callbacks, BacklogOwner owner) {
         this.owner = owner;
+        this.exports = settings.exportsOtlp();
         this.mayShare = callbacks.mayShareConnections()
                 && switch (owner.feed()) {
                     case CONNECTION -> settings.letsDevicesShare();
@@ -56,6 +61,9 @@ final class CompanyChoice {
 
     /// That of the first waiting batch; there must be one.
     Company next(MessageQueue queue, long nowNanos) {
+        if (exports) {
+            return ANY;
+        }
         var batch = queue.next();
         if (nowNanos - secondNanos >= SECOND_NANOS) {
             secondNanos = nowNanos;

@@ -40,7 +40,8 @@ record DirectorPatience(
             transfer.urge();
         } else if (settings.resend()
                 && backlog.isCritical()
-                && backlog.receipt().isSilentAlone(transfer.endpoint(), backlog.directors())) {
+                && backlog.receipt()
+                        .isSilentAlone(transfer.endpoint(), backlog.directors(), callbacks.nowNanos() - stalledNanos)) {
             backlog.leave(true, "it hung");
         }
     }

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
-import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Whole messages in one framing, and what has happened to them. *Confined to one event loop.*
 final class MessageBatch {
@@ -38,7 +38,26 @@ final class MessageBatch {
     int shapes;
 
     int withoutPriority;
+    /// Whether it was given to a [Transfer].
     boolean written;
+
+    /// Whether a Director may have it.
+    boolean reached;
+
+    /// Whether its next arrival at a Director is counted as a duplicate already.
+    boolean repeatCounted;
+
+    /// For OTLP: the time of its first message in nanoseconds since the epoch. Each further one has the next.
+    long stamp;
+
+    /// No more messages than these may be added.
+    int messagesMax = Integer.MAX_VALUE;
+
+    /// For OTLP; null until it is one message that was sent alone.
+    @Nullable
+    Suspicion suspicion;
+
+    private @Nullable Long firstErrorNanos;
 
     /// How many Directors closed their connection while they had it.
     int brokenConnections;
@@ -58,6 +77,7 @@ final class MessageBatch {
         this.bytes = bytes;
         this.countsOctets = countsOctets;
         this.sentBefore = sentBefore;
+        this.reached = sentBefore;
         this.arrivalNanos = arrivalNanos;
         this.waitingNanos = arrivalNanos;
         this.notesStart = bytes.capacity();
@@ -89,22 +109,56 @@ final class MessageBatch {
         return brokenConnections == BREAKS_MAX - 1;
     }
 
+    /// Returns for how long Directors have answered it with internal errors.
+    long onInternalError(long nowNanos) {
+        firstErrorNanos = firstErrorNanos == null ? nowNanos : firstErrorNanos;
+        return nowNanos - firstErrorNanos;
+    }
+
+    interface Visitor {
+        /// Gets the place of a message without its framing.
+        void visit(int index, int start, int length);
+    }
+
+    void forEachMessage(Visitor visitor) {
+        int start = 0;
+        for (int index = 0; index < messages; index++) {
+            int length = 0;
+            if (countsOctets) {
+                for (int digit = bytes.getByte(start++); digit != ' '; digit = bytes.getByte(start++)) {
+                    length = 10 * length + digit - '0';
+                }
+            } else {
+                length = bytes.indexOf(start, bytes.writerIndex(), (byte) '\n') - start;
+            }
+            visitor.visit(index, start, length);
+            start += countsOctets ? length : length + 1;
+        }
+    }
+
+    int noteIndex(int index, int noteBytes) {
+        return bytes.capacity() - (index + 1) * noteBytes;
+    }
+
     List<Frame> frames(int noteBytes) {
         var frames = new ArrayList<Frame>();
-        new SpoolBatch(
-                        SpoolOrigin.NONE,
-                        kind(),
-                        0,
-                        false,
-                        messages,
-                        bytes.nioBuffer().slice())
-                .forEachMessage((start, length) -> frames.add(new Frame(
-                        this,
-                        frames.isEmpty() ? 0 : frames.getLast().end,
-                        start + length + (countsOctets ? 0 : 1),
-                        bytes.capacity() - (frames.size() + 1) * noteBytes,
-                        MessageShape.of(bytes, start, length))));
+        forEachMessage((index, start, length) -> frames.add(new Frame(
+                this,
+                frames.isEmpty() ? 0 : frames.getLast().end,
+                start + length + (countsOctets ? 0 : 1),
+                noteIndex(index, noteBytes),
+                MessageShape.of(bytes, start, length))));
         return frames;
+    }
+
+    /// A copy of the messages from index `from` to before `to`, with the same times and history.
+    MessageBatch piece(int from, int to, int noteBytes, ByteBufAllocator allocator) {
+        var piece = of(frames(noteBytes).subList(from, to), noteBytes, allocator);
+        piece.reached = reached;
+        piece.repeatCounted = repeatCounted;
+        piece.stamp = stamp + from;
+        piece.firstErrorNanos = firstErrorNanos;
+        return piece;
     }
 
     /// A batch that was written before, with copies of `frames`, which are in order and have one framing.

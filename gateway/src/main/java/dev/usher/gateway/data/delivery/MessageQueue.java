@@ -22,8 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class MessageQueue {
     private static final int BATCH_BYTES_MAX = 64 << 10;
 
+    final TrafficCounter accounting;
+
+    /// Null unless the messages go by OTLP, where a [LogExport] says when they are counted.
+    private final @Nullable ArrivalStamps stamps;
+
     private final UpstreamCallbacks callbacks;
-    private final TrafficCounter accounting;
+
     private final BatchOrigins origins;
     private final @Nullable IpAddress source;
     private final Batches waiting = new Batches();
@@ -36,6 +41,9 @@ public final class MessageQueue {
 
     /// Whether the messages that are appended now may have reached a Director before they were spooled.
     private boolean sentBefore;
+
+    /// For OTLP: the time of the next message that is appended from the spool; else 0.
+    private long replayedStamp;
 
     /// What has happened to a batch before.
     enum History {
@@ -70,6 +78,21 @@ public final class MessageQueue {
         private MessageBatch removeFirst() {
             size -= list.getFirst().size();
             return list.removeFirst();
+        }
+
+        private MessageBatch remove(MessageBatch batch) {
+            list.remove(batch);
+            size -= batch.size();
+            return batch;
+        }
+
+        private void replace(MessageBatch batch, List<MessageBatch> pieces) {
+            var front = new Batches();
+            for (var next = removeFirst(); !next.equals(batch); next = removeFirst()) {
+                front.addLast(next);
+            }
+            pieces.forEach(front::addLast);
+            front.prependTo(this);
         }
 
         long messages() {
@@ -107,7 +130,8 @@ public final class MessageQueue {
         }
     }
 
-    MessageQueue(UpstreamCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner) {
+    MessageQueue(UpstreamCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, boolean exports) {
+        this.stamps = exports ? callbacks.exporter().stamps() : null;
         this.callbacks = callbacks;
         this.accounting = accounting;
         this.origins = owner.origins();
@@ -122,20 +146,34 @@ public final class MessageQueue {
         var batch = waiting.list.peekLast();
         if (batch == null
                 || batch.written
+                || batch.messages >= batch.messagesMax
                 || batch.notesStart - batch.bytes.writerIndex() < neededBytes
                 || batch.countsOctets != countsOctets
                 || batch.sentBefore != sentBefore) {
-            int capacity = Math.max(neededBytes, Math.min(expectedBytes, BATCH_BYTES_MAX));
+            int capacity = Math.max(
+                    neededBytes,
+                    Math.min(
+                            expectedBytes,
+                            stamps == null
+                                    ? BATCH_BYTES_MAX
+                                    : (int) Math.min(BATCH_BYTES_MAX, (long) neededBytes * ArrivalStamps.RANGE)));
             batch = new MessageBatch(
                     callbacks.allocator().directBuffer(capacity, capacity),
                     countsOctets,
                     sentBefore,
                     callbacks.nowNanos());
+            if (replayedStamp != 0) {
+                batch.stamp = replayedStamp;
+            } else if (stamps != null) {
+                batch.messagesMax = Math.min(capacity, ArrivalStamps.RANGE);
+                batch.stamp = stamps.ofLive(callbacks.epochMillis(), batch.messagesMax);
+            }
             waiting.addLast(batch);
             newBytes += batch.size();
             callbacks.addBufferedBytes(batch.size());
         }
         batch.messages += messages;
+        replayedStamp += replayedStamp == 0 ? 0 : messages;
         batch.notesStart -= origins.noteBytes();
         origins.note(batch.bytes, batch.notesStart);
         return batch.bytes;
@@ -152,20 +190,31 @@ public final class MessageQueue {
         return waiting.list.getFirst();
     }
 
-    public void setSentBefore(boolean value) {
-        sentBefore = value;
+    /// To be called before the messages of `spooled` are appended.
+    public void beginReplayed(SpoolBatch spooled) {
+        sentBefore = spooled.sentBefore();
+        endBatch();
+        replayedStamp = stamps == null ? 0 : stamps.ofReplayed(spooled.arrivalMillis(), spooled.messages());
+    }
+
+    /// Gives the next message a time of its own, if messages have times.
+    void endBatch() {
+        if (stamps != null && waiting.size > 0) {
+            waiting.list.getLast().messagesMax = 0;
+        }
     }
 
     /// Moves the first waiting batch to `queue`.
     void spoolFirst(BiConsumer<SpoolBatch, Runnable> queue) {
         var batch = removeWaiting();
         callbacks.addBufferedBytes(-batch.size());
-        long arrivalMillis =
-                callbacks.epochMillis() - TimeUnit.NANOSECONDS.toMillis(callbacks.nowNanos() - batch.arrivalNanos);
+        long arrivalMillis = stamps != null
+                ? batch.stamp / ArrivalStamps.MILLISECOND
+                : callbacks.epochMillis() - TimeUnit.NANOSECONDS.toMillis(callbacks.nowNanos() - batch.arrivalNanos);
 
         origins.spool(
                 new BatchOrigins.Spilled(
-                        batch.bytes, batch.notesStart, batch.messages, batch.kind(), batch.written, arrivalMillis),
+                        batch.bytes, batch.notesStart, batch.messages, batch.kind(), batch.reached, arrivalMillis),
                 queue);
     }
 
@@ -237,8 +286,62 @@ public final class MessageQueue {
         var batch = removeWaiting();
         batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
-        accounting.onWritten(director, batch.messages, batch.written || batch.sentBefore);
         batch.written = true;
+        if (stamps == null) {
+            countRepeat(batch, director);
+            onReached(batch, director);
+        }
+    }
+
+    /// To be called as `batch` is sent. However often a Director refuses it then, it counts as one duplicate.
+    void countRepeat(MessageBatch batch, DirectorRuntimeState director) {
+        if (batch.reached && !batch.repeatCounted) {
+            accounting.onWritten(director, batch.messages, true);
+            batch.repeatCounted = true;
+        }
+    }
+
+    /// Notes that `director` may have `batch`.
+    void onReached(MessageBatch batch, DirectorRuntimeState director) {
+        accounting.onWritten(director, batch.reached ? 0 : batch.messages, false);
+        batch.reached = true;
+        batch.repeatCounted = false;
+    }
+
+    /// Removes an unconfirmed batch that `director` has accepted, except for `rejected` messages that are counted.
+    void onAccepted(MessageBatch batch, int rejected, DirectorRuntimeState director) {
+        accounting.onWritten(director, batch.reached ? 0 : batch.messages - rejected, false);
+        accounting.onSettled(batch.messages - rejected);
+        callbacks.onMessagesLost(rejected, "their Director has rejected a part of an export");
+        release(unconfirmed.remove(batch));
+    }
+
+    /// Gives up an unconfirmed batch of one message.
+    void onRejected(MessageBatch batch, TrafficCounter.Answered cause) {
+        accounting.onRejected(cause, 1, sourceOf(batch, 0), batch.reached);
+        callbacks.onMessagesLost(release(unconfirmed.remove(batch)), "their Director rejects them, and accepts others");
+    }
+
+    /// Replaces an unconfirmed batch by one with its first `messages`, and one with the rest.
+    List<MessageBatch> split(MessageBatch batch, int messages) {
+        var first = batch.piece(0, messages, origins.noteBytes(), callbacks.allocator());
+        List<MessageBatch> pieces;
+        try {
+            pieces = List.of(first, batch.piece(messages, batch.messages, origins.noteBytes(), callbacks.allocator()));
+        } catch (OutOfMemoryError error) {
+            first.bytes.release();
+            throw error;
+        }
+        unconfirmed.replace(batch, pieces);
+        pieces.forEach(piece -> callbacks.addBufferedBytes(piece.size()));
+        release(batch);
+        return pieces;
+    }
+
+    /// Null if it is not known.
+    @Nullable
+    IpAddress sourceOf(MessageBatch batch, int index) {
+        return source != null ? source : origins.sourceAt(batch.bytes, batch.noteIndex(index, origins.noteBytes()));
     }
 
     /// Removes what was written, as its connection has ended. It has to be given to [#forget] or [#resend].
@@ -320,19 +423,19 @@ public final class MessageQueue {
 
     /// Counts the messages of `batch` as lost for their senders, and returns their number.
     private int giveUp(MessageBatch batch) {
-        accounting.onSettled(batch.written ? batch.messages : 0);
+        accounting.onSettled(batch.reached ? batch.messages : 0);
         if (origins.noteBytes() == 0) {
             countLost(batch, batch.messages, source);
         } else {
             for (int i = 0; i < batch.messages; i++) {
-                countLost(batch, 1, origins.sourceAt(batch.bytes, batch.notesStart + i * origins.noteBytes()));
+                countLost(batch, 1, sourceOf(batch, i));
             }
         }
         return release(batch);
     }
 
     private void countLost(MessageBatch batch, int messages, @Nullable IpAddress sender) {
-        if (batch.written) {
+        if (batch.reached) {
             accounting.onPossiblyLost(messages, sender);
         } else {
             accounting.onDropped(Trouble.GIVEN_UP, messages, sender);

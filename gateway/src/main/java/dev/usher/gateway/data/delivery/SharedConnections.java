@@ -87,7 +87,10 @@ public final class SharedConnections {
 
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
-        var lane = laneOf(origin.source(), settings.spread() ? turns.next() : 0, shape != MessageShape.USUAL);
+        var lane = laneOf(
+                origin.source(),
+                settings.spread() ? turns.next() : 0,
+                shape != MessageShape.USUAL && !settings.exportsOtlp());
         if (lane.exceeds(1)
                 && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
                         || relievedNanos != shared.loop.nowNanos())) {
@@ -107,7 +110,11 @@ public final class SharedConnections {
         origins.next = origin;
         var queue = lane.backlog.queue;
         try {
-            writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, (int) (queue.newBytes() / 4)));
+            // The messages of a batch for OTLP share their time, so later rounds cannot fill it.
+            int laterBytes = settings.exportsOtlp()
+                    ? lane.roundBytes - length - origins.noteBytes()
+                    : (int) (queue.newBytes() / 4);
+            writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, laterBytes));
             return true;
         } catch (OutOfMemoryError error) {
             callbacks.onInternalError(error);

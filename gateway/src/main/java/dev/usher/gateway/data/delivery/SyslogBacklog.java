@@ -10,7 +10,6 @@ import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +36,12 @@ final class SyslogBacklog implements Backlog {
     private final DirectorPatience patience;
     private final CompanyChoice companies;
     private final PendingReceipts pending = new PendingReceipts();
+    private final BacklogBarrier barrier = new BacklogBarrier();
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
 
     private @Nullable Sending sending;
-
-    /// Set while later messages are in the spool, and a Director has yet to read earlier ones.
-    private SpoolQueue.@Nullable Barrier barrier;
 
     /// Whether no more messages will be added.
     private boolean finishing;
@@ -67,7 +64,7 @@ final class SyslogBacklog implements Backlog {
         this.owner = owner;
         this.overflow = overflow;
         this.receipt = Receipt.Explicit.of(settings);
-        this.queue = new MessageQueue(callbacks, accounting, owner);
+        this.queue = new MessageQueue(callbacks, accounting, owner, settings.exportsOtlp());
         this.lastDeliveryNanos = callbacks.nowNanos();
         this.failures = new FailedAttempts(settings.confirmTimeout());
         this.patience = new DirectorPatience(this, settings, callbacks, owner, failures);
@@ -170,6 +167,7 @@ final class SyslogBacklog implements Backlog {
 
     void runPeriodicTasks(long nowNanos) {
 
+        queue.endBatch();
         pending.all().forEach(entry -> entry.transfer().check(nowNanos));
         lastDeliveryNanos = hasWaiting() ? lastDeliveryNanos : nowNanos;
         if (sending != null) {
@@ -205,7 +203,7 @@ final class SyslogBacklog implements Backlog {
         finish();
         overflow.rescue(this);
         overflow.release(this);
-        liftBarrier();
+        barrier.lift();
     }
 
     /// Does whatever can be done now: takes receipts, writes, and leaves the rest to the overflow.
@@ -224,8 +222,8 @@ final class SyslogBacklog implements Backlog {
         if (hasWaiting() && isHeldUp(nowNanos) && owner.spoolEarlier()) {
             overflow.onHeldUp(this);
         }
-        if (barrier != null && !hasWritten() && (queue.nextHistory() == History.NEW || isOverdue())) {
-            liftBarrier();
+        if (barrier.isSet() && !hasWritten() && (queue.nextHistory() == History.NEW || isOverdue())) {
+            barrier.lift();
         }
         owner.onQueueChanged();
     }
@@ -235,7 +233,7 @@ final class SyslogBacklog implements Backlog {
     }
 
     private boolean isHeldUp(long nowNanos) {
-        boolean passed = barrier != null && queue.nextHistory() == History.NEW;
+        boolean passed = barrier.isSet() && queue.nextHistory() == History.NEW;
         return passed
                 || isOverdue()
                 || isCritical()
@@ -250,7 +248,7 @@ final class SyslogBacklog implements Backlog {
     /// Whether the spool has earlier messages than the next batch. UDP sources may have had another backlog.
     private boolean isBehind() {
         boolean unknown = !hasWritten() || owner.feed() == BacklogOwner.Feed.DATAGRAMS;
-        return barrier == null ? unknown && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
+        return !barrier.isSet() ? unknown && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
     }
 
     private void begin(long nowNanos) {
@@ -263,7 +261,7 @@ final class SyslogBacklog implements Backlog {
             return;
         }
         var usual = endpoint == null ? directors().pick(failures.directors) : endpoint;
-        var target = usual == null ? null : trial.target(usual);
+        var target = usual == null ? null : trial.target(receipt.orSooner(usual, directors()));
         if (target != null && !target.equals(endpoint)) {
             moveTo(target);
         }
@@ -274,9 +272,9 @@ final class SyslogBacklog implements Backlog {
         if (!company.isAlone() || callbacks.tryTakeFile()) {
             window.open();
             sending = new Sending(
-                    receipt.begin(target, company, callbacks, this::advance),
+                    receipt.begin(target, company, queue, callbacks, this::advance),
                     company,
-                    InFlightSlot.acquireIdle(target));
+                    receipt.acquireSlot(target));
             send(sending, nowNanos);
         }
     }
@@ -285,8 +283,9 @@ final class SyslogBacklog implements Backlog {
         if (trial.awaitsOthers(target) && !(pending.isEmpty() && trial.makeWay(nowNanos))) {
             return false;
         }
-        receipt.prepare(target, callbacks);
-        return overflow.mayUse(this, target) && (queue.nextHistory() != History.SUSPECT || receipt.isGivenBy(target));
+        return receipt.prepare(target, callbacks)
+                && overflow.mayUse(this, target)
+                && (queue.nextHistory() != History.SUSPECT || receipt.isGivenBy(target));
     }
 
     private void send(Sending current, long nowNanos) {
@@ -300,7 +299,7 @@ final class SyslogBacklog implements Backlog {
             current.transfer.wish(queue.isLastAttempt() ? Wish.SOON : Wish.AT_ONCE);
         } else if (!stays
                 || window.isFull()
-                || barrier != null && !hasWaiting()
+                || barrier.isSet() && !hasWaiting()
                 || done && (isClosing() || !settings.resend() || owner.isAwaited())
                 || window.isConfirmationDue(current.company.isAlone(), nowNanos)) {
             current.transfer.wish(Wish.SOON);
@@ -425,25 +424,13 @@ final class SyslogBacklog implements Backlog {
         }
     }
 
-    private void liftBarrier() {
-        if (barrier != null) {
-            barrier.lift();
-            barrier = null;
-        }
-    }
-
     @Override
     public void spoolFirst(SpoolQueue spool) {
-        if (barrier == null && sending != null && hasWritten()) {
-            barrier = spool.new Barrier();
+        if (!barrier.isSet() && sending != null && hasWritten()) {
+            barrier.set(spool);
             sending.transfer.urge();
         }
-        queue.spoolFirst((batch, release) -> {
-            if (barrier != null) {
-                barrier.add(batch.origin().source());
-            }
-            spool.append(batch, List.of(), release);
-        });
+        queue.spoolFirst((batch, release) -> barrier.append(spool, batch, release));
     }
 
     @Override
@@ -474,7 +461,7 @@ final class SyslogBacklog implements Backlog {
     /// After the end of a Device's connection, its next one could overtake what waits.
     @Override
     public boolean canWait(long messagesAhead) {
-        return !finishing && barrier == null && messagesAhead <= NEARLY_REPLAYED;
+        return !finishing && !barrier.isSet() && messagesAhead <= NEARLY_REPLAYED;
     }
 
     @Override

@@ -96,9 +96,11 @@ public final class SyslogReplay extends Replay {
     ///     least value: times alone are too unsteady to show that another batch belongs before it.
     private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
 
-        boolean isOvertaken(SpoolBatch batch) {
-
-            return batch.sentBefore() && batch.arrivalMillis() + ROUNDING_MILLIS < firstMillis;
+        /// @param exactTimes as with OTLP, where a batch that a Director has refused does not count as sent
+        boolean isOvertaken(SpoolBatch batch, boolean exactTimes) {
+            return exactTimes
+                    ? batch.arrivalMillis() < firstMillis
+                    : batch.sentBefore() && batch.arrivalMillis() + ROUNDING_MILLIS < firstMillis;
         }
 
         void add(Sender sender) {
@@ -184,8 +186,8 @@ public final class SyslogReplay extends Replay {
                 _ -> new Line(
                         new ArrayList<>(1),
                         new HashMap<>(2),
-                        batch.sentBefore() ? Long.MIN_VALUE : batch.arrivalMillis()));
-        var own = new SenderKey(batch.kind(), origin, line.isOvertaken(batch));
+                        batch.sentBefore() && !settings.exportsOtlp() ? Long.MIN_VALUE : batch.arrivalMillis()));
+        var own = new SenderKey(batch.kind(), origin, line.isOvertaken(batch, settings.exportsOtlp()));
         boolean alone = !mayShareConnections || line.open.containsKey(own) || framing.mayLookCounted(batch);
         var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
         var sender = line.open.get(key);
@@ -195,7 +197,7 @@ public final class SyslogReplay extends Replay {
             senders.add(sender);
         }
         var queue = sender.backlog.queue;
-        framing.write(batch, queue, (int) queue.waitingBytes() / 4);
+        framing.write(batch, queue, settings.exportsOtlp() ? 0 : (int) queue.waitingBytes() / 4);
         sender.fed = true;
         sender.recount();
         return true;
@@ -340,6 +342,11 @@ public final class SyslogReplay extends Replay {
         @Override
         public void onDirectorChosen(DirectorRuntimeState director) {
             endpoints.put(source, Objects.requireNonNull(backlog.endpoint()));
+        }
+
+        @Override
+        public IpAddress source() {
+            return source.address;
         }
 
         @Override

@@ -32,6 +32,8 @@ public interface UpstreamCallbacks {
 
     DirectorConnections connections();
 
+    LogExporter exporter();
+
     /// False if a connection has to show the Device's address.
     boolean mayShareConnections();
 

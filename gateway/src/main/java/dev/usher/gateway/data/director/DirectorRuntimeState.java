@@ -26,6 +26,7 @@ public final class DirectorRuntimeState {
     /// Only `data.count` calls the methods that change these counters.
     private final AtomicInteger inFlight = new AtomicInteger();
 
+    private final AtomicInteger awaited = new AtomicInteger();
     private final LongAdder successes = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private final LongAdder faults = new LongAdder();
@@ -57,7 +58,7 @@ public final class DirectorRuntimeState {
 
     /// The number of exchanges in flight.
     public int inFlight() {
-        return inFlight.get();
+        return inFlight.get() + awaited.get();
     }
 
     /// The number of exchanges so far, with those in flight.
@@ -83,6 +84,11 @@ public final class DirectorRuntimeState {
 
     public void countBegun() {
         inFlight.incrementAndGet();
+    }
+
+    /// Counts what is in flight, but is no exchange of its own.
+    public void countAwaited(int change) {
+        awaited.addAndGet(change);
     }
 
     public void countEnded(boolean failed, boolean atFault) {
@@ -149,7 +155,7 @@ public final class DirectorRuntimeState {
     /// What a drain waits for: the exchanges in flight, and one more while the Director may still hold spans.
     public int awaitedByDrain(long nowNanos) {
         // A part records its spans before it leaves the count, so the count is read first.
-        int exchanges = inFlight.get();
+        int exchanges = inFlight();
         var held = heldSpans;
         boolean holds = held != null && nowNanos - held.takenNanos < held.lingerNanos && passesHealthChecks();
         return holds ? exchanges + 1 : exchanges;

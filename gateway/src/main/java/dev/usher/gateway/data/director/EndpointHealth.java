@@ -21,6 +21,8 @@ public final class EndpointHealth {
     /// About so many of the latest responses make up the [#refusalRate].
     private static final int RATE_RESPONSES = 16;
 
+    public final ExportStanding exports = new ExportStanding();
+
     private final DirectorRuntimeState director;
     private final Address address;
     private final AtomicReference<@Nullable Ejection> ejection = new AtomicReference<>();

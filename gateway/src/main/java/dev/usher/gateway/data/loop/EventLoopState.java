@@ -9,6 +9,7 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.count.EventLoopTokenTraffic;
 import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.DirectorConnections;
+import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
@@ -45,6 +46,7 @@ public final class EventLoopState {
     public final EventLoop eventLoop;
     public final EventLoopClusters clusters;
     public final LoopTallies tallies;
+    public final ExportLanes exportLanes = new ExportLanes();
     public final FallbackRouter fallbacks;
     public final HttpRelay http;
     public final SplitQueue splits;

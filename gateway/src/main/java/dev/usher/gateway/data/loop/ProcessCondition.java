@@ -4,6 +4,7 @@ import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.ArrivalStamps;
 import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.TokenByteLimiter;
 import java.lang.System.Logger;
@@ -24,6 +25,7 @@ public final class ProcessCondition {
     public final OverloadGuard overload;
     public final TokenByteLimiter tokenBytes;
     public final HostHint hostHint = new HostHint();
+    public final ArrivalStamps arrivalStamps = new ArrivalStamps(new SecureRandom());
     private final LogThrottle internalErrors;
     private final Ticker ticker;
     private volatile boolean discovering;

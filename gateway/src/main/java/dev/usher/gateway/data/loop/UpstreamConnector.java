@@ -86,12 +86,22 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             exchange.reject(noDirector);
             return;
         }
-        var directors =
-                new ServiceTraceDirectors(clusters, timeouts, exchange.stages().dispatcher(), this::connectPart);
+        var directors = new ServiceTraceDirectors(
+                clusters,
+                timeouts,
+                exchange.stages().dispatcher(),
+                (part, partOwner) -> connectTo(partOwner, clusters, timeouts, part));
         TraceExport.start(exchange, directors, queue);
     }
 
-    private void connectPart(HttpExchange part, @Nullable DirectorRuntimeState partOwner) {
+    /// For a request of the gateway's own, which does not count as one of the cluster.
+    ///
+    /// @param partOwner null for any Director
+    public static void connectTo(
+            @Nullable DirectorRuntimeState partOwner,
+            EventLoopClusters clusters,
+            ListenerTimeouts timeouts,
+            HttpExchange part) {
         var connector = new UpstreamConnector(clusters, null, timeouts, part);
         connector.owner = partOwner;
         connector.tryNextDirector();

@@ -107,7 +107,7 @@ final class SyslogCopyQueue extends CopyQueue {
             var inserter = sourceAddress() == SourceAddressMode.SYSLOG_HEADER
                     ? new SyslogOriginInserter(origin.source(), ticker::epochMillis)
                     : null;
-            copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters, inserter);
+            copy = new SyslogCopy(Objects.requireNonNull(settings.syslog()), this, counters, origin.source(), inserter);
             return open.add(this);
         }
 

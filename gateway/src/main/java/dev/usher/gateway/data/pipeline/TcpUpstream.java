@@ -12,6 +12,7 @@ import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.EmptyConnections;
+import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
@@ -145,6 +146,11 @@ class TcpUpstream implements UpstreamCallbacks {
     }
 
     @Override
+    public LogExporter exporter() {
+        return new PooledLogExporter(listener, state);
+    }
+
+    @Override
     public boolean mayShareConnections() {
         return !sourceAddress().needsOwnConnection();
     }
@@ -167,10 +173,11 @@ class TcpUpstream implements UpstreamCallbacks {
     public void onDirectorStalled(EndpointHealth endpoint) {
         var syslog = listener.settings().protocol().syslog();
         var remedy = syslog != null && syslog.resend() ? "; if it never closes, set resend: off" : "";
+        var expected = settings.exportsOtlp() ? "an answer" : "that it reads them and closes the connection" + remedy;
         listener.stallWarnings.log(suppressed -> LOG.log(
                 System.Logger.Level.WARNING,
                 "listener {0}: director {1} has not confirmed the messages from {2} within messages.confirm_timeout "
-                        + "(expected: that it reads them and closes the connection" + remedy + "){3}",
+                        + "(expected: " + expected + "){3}",
                 listener.name,
                 endpoint.director(),
                 sender(),

@@ -130,7 +130,7 @@ class DirectorProtocolIT {
         assertThat(failuresWhenOneAnswers("grpc-status: 14", "grpc-status-details-bin: AA"))
                 .isGreaterThan(5);
         assertThat(failuresWhenOneAnswers("grpc-status: 8")).isGreaterThan(5);
-        assertThat(failuresWhenOneAnswers("grpc-status: 3")).isZero();
+        assertThat(failuresWhenOneAnswers("grpc-status: 3")).isGreaterThan(5);
     }
 
     /// Sends calls to two Directors in turn, of which only the second one succeeds.

@@ -179,7 +179,8 @@ public final class ExportResponses {
                 var name = parser.currentName();
                 parser.nextToken();
                 switch (name) {
-                    case "rejectedSpans", "rejected_spans" -> spans = Long.parseLong(parser.getValueAsString("0"));
+                    case "rejectedSpans", "rejected_spans", "rejectedLogRecords", "rejected_log_records" ->
+                        spans = Long.parseLong(parser.getValueAsString("0"));
                     case "errorMessage", "error_message" -> message = parser.getValueAsString("");
                     default -> {}
                 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.BacklogOwner;
@@ -37,13 +38,19 @@ public final class SyslogCopy {
             SyslogSettings settings,
             UpstreamCallbacks upstream,
             ListenerCounts counters,
+            IpAddress source,
             @Nullable SyslogOriginInserter origin) {
         this.settings = settings;
         this.accounting = new TrafficCounter(counters, upstream.directors());
         this.writer = new SyslogFrameWriter(origin, settings);
 
         var overflow = new Overflow.Drop(settings.queueTimeout(), settings.queueTimeout());
-        this.backlogs = new SyslogBacklogs(settings, upstream, accounting, () -> overflow, new BacklogOwner() {});
+        this.backlogs = new SyslogBacklogs(settings, upstream, accounting, () -> overflow, new BacklogOwner() {
+            @Override
+            public IpAddress source() {
+                return source;
+            }
+        });
         backlogs.update();
     }
 

@@ -97,7 +97,7 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
     public void write(SpoolBatch batch, MessageQueue queue, int followingBytes) {
         boolean counted = batch.kind() == SpoolBatch.Kind.OCTET_COUNTED;
         int bytes = batch.payload().limit();
-        queue.setSentBefore(batch.sentBefore());
+        queue.beginReplayed(batch);
         if (batch.kind() == SpoolBatch.Kind.DATAGRAMS) {
             var in = Unpooled.wrappedBuffer(batch.payload());
             batch.forEachMessage(
@@ -117,7 +117,9 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
     /// Whether a line of `batch` begins with a digit. rsyslog takes that for a length, and swallows the next lines.
     @Override
     public boolean mayLookCounted(SpoolBatch batch) {
-        if (batch.kind() == SpoolBatch.Kind.DATAGRAMS || countsOctets(batch.kind() == SpoolBatch.Kind.OCTET_COUNTED)) {
+        if (settings.exportsOtlp()
+                || batch.kind() == SpoolBatch.Kind.DATAGRAMS
+                || countsOctets(batch.kind() == SpoolBatch.Kind.OCTET_COUNTED)) {
             return false;
         }
         var found = new boolean[1];

@@ -9,7 +9,7 @@ import { field, Form, onSubmit, otherErrors, submitButton } from '../ui/form.js'
 /**
  * @typedef {{stage: string, verdict: 'passed' | 'refused' | 'not_reached', cause: ?string, detail: string}} Stage
  * @typedef {{name: string, verdict: string, weight: number, reason: ?string, detail: string}} Choice
- * @typedef {{stages: Stage[], directors: Choice[]} & Record<string, ?string>} Explanation
+ * @typedef {{stages: Stage[], directors: Choice[], accepted: ?boolean} & Record<string, ?string>} Explanation
  * @typedef {{name: string, protocol: string}} Listener
  */
 

@@ -50,7 +50,8 @@ public final class DeliverySimulation {
         KILL,
         POWER_FAILURE,
         RESTART,
-        TAKEOVER
+        TAKEOVER,
+        WRONG_ANSWERS
     }
 
     private DeliverySimulation(SimulatedWorld world) {
@@ -73,6 +74,7 @@ public final class DeliverySimulation {
 
     private void plan() {
         var setup = world.setup;
+        world.exports = mayExport() && random.nextInt(3) == 0;
         boolean datagrams = setup.transport() != SimulatedSetup.Transport.TCP;
         if (datagrams && setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES || !setup.resend()) {
             audit.allowCountedLosses();
@@ -90,7 +92,9 @@ public final class DeliverySimulation {
             at = i % 3 == 0 || random.nextBoolean()
                     ? random.nextInt(FAULTY_MILLIS - SYNC_MILLIS)
                     : Math.min(at + duration(), FAULTY_MILLIS - SYNC_MILLIS);
-            var fault = random.nextInt(4) == 0 ? Fault.DIRECTOR : any(Fault.values());
+            var fault = world.exports && random.nextInt(3) == 0
+                    ? Fault.WRONG_ANSWERS
+                    : random.nextInt(4) == 0 ? Fault.DIRECTOR : any(Fault.values());
 
             time.after(Math.max(0, at - duration()), this::send);
             time.after(at, () -> begin(fault));
@@ -163,7 +167,7 @@ public final class DeliverySimulation {
     private void begin(Fault fault) {
         world.note("FAULT", fault);
         var director = world.directors.get(random.nextInt(random.nextBoolean() ? 1 : world.directors.size()));
-        if (fault != Fault.NEW_ROUTES && fault != Fault.NEW_LISTENER) {
+        if (fault != Fault.NEW_ROUTES && fault != Fault.NEW_LISTENER && fault != Fault.WRONG_ANSWERS) {
             audit.allowResends();
         }
         switch (fault) {
@@ -171,6 +175,7 @@ public final class DeliverySimulation {
             case ALL_DIRECTORS -> fail(world.directors, any(SimulatedCollector.Condition.values()));
             case HANG_AND_DEATH -> hangAndDie(director);
             case HALF_CLOSE -> halfClose(director);
+            case WRONG_ANSWERS -> answerWrongly(random.nextBoolean() ? List.of(director) : world.directors);
             case DRAIN -> drainDirector(director);
             case NEW_ROUTES -> changeRoutes();
             case NEW_LISTENER -> replaceListener();
@@ -202,6 +207,26 @@ public final class DeliverySimulation {
                 later(this::send);
             });
         }
+    }
+
+    private boolean mayExport() {
+        return world.setup.resend();
+    }
+
+    private void answerWrongly(List<SimulatedCollector> directors) {
+        int status = any(308, 400, 401, 404, 413, 415, 429, 500, 502, 503);
+        world.note("answers " + status, directors);
+        if (status == 500 || status == 502) {
+            audit.allowResends();
+        }
+        directors.forEach(each -> each.status = status);
+        later(() -> {
+            world.note("answers 200", directors);
+            directors.forEach(each -> each.status = 200);
+            if (status == 400 || status == 500) {
+                audit.allowOvertaking(each -> each.offered, GuaranteeException.SUSPECT_MESSAGES);
+            }
+        });
     }
 
     private void hangAndDie(SimulatedCollector director) {
@@ -253,6 +278,7 @@ public final class DeliverySimulation {
         if (world.transport != SimulatedSetup.Transport.TCP) {
             world.transport = any(SimulatedSetup.Transport.UDP, SimulatedSetup.Transport.UDP_TO_TCP);
         }
+        world.exports = mayExport() && random.nextInt(3) == 0;
         world.note("listens for", world.transport);
         if (listens()) {
             running.getLast().replaceListener();

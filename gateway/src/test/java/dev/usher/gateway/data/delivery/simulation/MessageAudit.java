@@ -40,6 +40,12 @@ final class MessageAudit {
         boolean hasPriority;
         boolean read;
 
+        /// Whether Directors reject each export that has it.
+        boolean invalid;
+
+        /// Whether it was in an export, also in one that was refused.
+        boolean offered;
+
         /// Whether it is no longer in doubt, and so must not be sent again.
         boolean settled;
 
@@ -152,7 +158,7 @@ final class MessageAudit {
     List<Message> neverSent(int count) {
         return messages.stream()
                 .limit(count)
-                .filter(each -> each.sends == 0 && each.mayBeLost == null)
+                .filter(each -> each.sends == 0 && !each.offered && each.mayBeLost == null)
                 .toList();
     }
 

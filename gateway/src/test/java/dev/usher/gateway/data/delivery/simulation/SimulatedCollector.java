@@ -12,6 +12,9 @@ final class SimulatedCollector {
     Condition condition = Condition.RUNNING;
     boolean drained;
 
+    /// Its answer to every export; 413 only to those with more than three messages.
+    int status = 200;
+
     /// How long it tries to reach its collector, as a proxy.
     int retryMillis;
 
@@ -53,6 +56,13 @@ final class SimulatedCollector {
                 case RUNNING, REFUSING, SLOW, PAUSED -> stream.serve();
             }
         }
+    }
+
+    int statusFor(List<MessageAudit.Message> export) {
+        if (status != 200 && (status != 413 || export.size() > 3)) {
+            return status;
+        }
+        return export.stream().anyMatch(each -> each.invalid) ? world.statusOfInvalid : 200;
     }
 
     boolean reads() {

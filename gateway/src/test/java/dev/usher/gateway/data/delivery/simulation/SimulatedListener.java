@@ -32,7 +32,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
     SimulatedListener(SimulatedProcess process) {
         this.process = process;
         this.world = process.world;
-        this.settings = world.setup.listener(world.transport);
+        this.settings = world.setup.listener(world.transport, world.exports);
         var spool = process.spool();
         this.replays = spool == null ? null : new Replays(spool, this);
     }

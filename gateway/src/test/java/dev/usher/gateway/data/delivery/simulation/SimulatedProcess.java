@@ -2,18 +2,20 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.TrafficLedger;
-import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.SampleCounts;
+import dev.usher.gateway.data.delivery.ArrivalStamps;
 import dev.usher.gateway.data.delivery.DirectorConnections;
+import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.spool.SimulatedDisk;
 import dev.usher.gateway.data.delivery.spool.Spool;
-import dev.usher.gateway.testkit.SampleCounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ final class SimulatedProcess {
     final Executor eventLoop;
     final DirectorConnections connections = new DirectorConnections();
     final ListenerCounts counters = SampleCounts.ofListener();
+    final ExportLanes exportLanes = new ExportLanes();
+    final ArrivalStamps stamps = new ArrivalStamps(new SplittableRandom(0));
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
     long bufferedBytes;
     double memoryFill;
@@ -177,8 +181,9 @@ final class SimulatedProcess {
         routes.tallies.handOver();
         var step = counters.endStep(0);
         long lost = counters.total(Count.DROPPED) + counters.total(Count.POSSIBLY_LOST);
-        long withCause = step.tally().troubles().values().stream()
-                .mapToLong(Trouble.Occurrences::all)
+        long withCause = step.tally().troubles().entrySet().stream()
+                .filter(each -> each.getKey().lost())
+                .mapToLong(each -> each.getValue().all())
                 .sum();
         long ofSpool = step.tally().troubles().entrySet().stream()
                 .filter(each -> each.getKey().cluster() == null)

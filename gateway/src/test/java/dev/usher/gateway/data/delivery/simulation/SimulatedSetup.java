@@ -89,18 +89,21 @@ record SimulatedSetup(
         return spoolBytes > 0;
     }
 
-    ListenerSettings listener(Transport current) {
+    ListenerSettings listener(Transport current, boolean exports) {
         var confirmed = "resend: " + (resend ? "on" : "off") + ", messages: {resend_window: " + WINDOW_BYTES
                 + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + confirmTimeoutMillis
                 + "ms" + (traits.closing == Closing.WHEN_IDLE_FOR_2_S ? ", director_idle_timeout: 2s" : "");
         var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: 3s}, session: "
                 + (spread ? "none" : "source");
+        var otlp = ", director_protocol: otlp_http, messages: {confirm_timeout: " + confirmTimeoutMillis + "ms";
         var yaml = switch (current) {
             case UDP -> udp;
-            case UDP_TO_TCP -> udp + ", director_protocol: tcp, " + confirmed + "}";
+            case UDP_TO_TCP -> exports ? udp + otlp + "}" : udp + ", director_protocol: tcp, " + confirmed + "}";
             case TCP ->
-                "protocol: tcp, framing: lf, spread: " + spread + ", share_connections: " + traits.shareConnections
-                        + ", " + confirmed + ", queue_size: " + queueBytes + "B}";
+                exports
+                        ? "protocol: tcp, framing: lf, spread: " + spread + otlp + ", queue_size: " + queueBytes + "B}"
+                        : "protocol: tcp, framing: lf, spread: " + spread + ", share_connections: "
+                                + traits.shareConnections + ", " + confirmed + ", queue_size: " + queueBytes + "B}";
         };
         return PARSED.computeIfAbsent(
                 yaml + (hasSpool() ? ", spool: {}" : ""),

@@ -176,6 +176,11 @@ final class SimulatedTcpListener extends SimulatedListener {
         }
 
         @Override
+        public IpAddress source() {
+            return source;
+        }
+
+        @Override
         public BatchOrigins origins() {
             return BatchOrigins.ofConnection(new SpoolOrigin(source, 1, source, 1, "", ""));
         }

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.EmptyConnections;
+import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
@@ -87,6 +88,11 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     @Override
     public DirectorConnections connections() {
         return process.connections;
+    }
+
+    @Override
+    public LogExporter exporter() {
+        return new SimulatedExporter(process);
     }
 
     @Override

@@ -27,10 +27,14 @@ final class SimulatedWorld {
     final List<SimulatedCollector> directors = new ArrayList<>();
 
     SimulatedSetup.Transport transport;
+
+    /// Whether a new listener that would use TCP uses OTLP.
+    boolean exports;
     /// How long a TCP segment travels.
     int latencyMillis = 1;
 
     int handshakeMillis = 1;
+    int statusOfInvalid = 400;
 
     boolean devicesDisconnect = true;
     Routing routing = Routing.ALL_TO_MAIN;

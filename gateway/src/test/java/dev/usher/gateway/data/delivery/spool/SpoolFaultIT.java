@@ -8,7 +8,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.LedgerBalance;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.count.ListenerCounts;
-import dev.usher.gateway.testkit.SampleCounts;
+import dev.usher.gateway.data.count.SampleCounts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

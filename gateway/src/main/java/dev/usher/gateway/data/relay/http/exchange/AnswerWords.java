@@ -53,14 +53,14 @@ public final class AnswerWords {
     ///
     /// @param body may lack its end
     public static String ofBody(HttpHead response, byte[] body) {
-        var encoding = field(response, "content-encoding").toLowerCase(Locale.ROOT);
+        var encoding = response.valueOf("content-encoding").toLowerCase(Locale.ROOT);
         var plain = switch (encoding) {
             case "", "identity" -> body;
             case "gzip" -> inflate(body);
             default -> new byte[0];
         };
         var text = new String(plain, UTF_8);
-        var format = ExportFormat.ofContentType(field(response, "content-type"));
+        var format = ExportFormat.ofContentType(response.valueOf("content-type"));
         try {
             return format == ExportFormat.PROTOBUF
                     ? statusMessage(plain)
@@ -116,11 +116,6 @@ public final class AnswerWords {
                 ? text
                 : text.substring(
                         0, text.offsetByCodePoints(0, Math.min(characters, text.codePointCount(0, text.length()))));
-    }
-
-    private static String field(HttpHead head, String name) {
-        int index = head.indexOf(name, 0);
-        return index < 0 ? "" : head.value(index);
     }
 
     private static String statusMessage(byte[] status) throws IOException {

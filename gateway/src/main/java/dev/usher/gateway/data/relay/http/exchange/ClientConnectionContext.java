@@ -1,10 +1,12 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.IdentityFields;
+import org.jspecify.annotations.Nullable;
 
 /// What all exchanges of one client connection share.
 ///
@@ -26,6 +28,12 @@ public record ClientConnectionContext(
                 peer,
                 ForwardingHeaders.of(peer, settings, stages.connection()::clientCertificateLine),
                 new IdentityFields.Cache());
+    }
+
+    /// Null if the listener names none, or is one for syslog that sends its own requests.
+    @Nullable
+    String tokenHeader() {
+        return settings.protocol() instanceof HttpListenerSettings http ? http.tokenHeader() : null;
     }
 
     /// Records that the gateway closes the connection outside a request.

@@ -55,7 +55,7 @@ public final class HttpExchange extends RelayedExchange {
         super(client, context, startedNanos, headCompleteNanos);
         this.headRequest = request.head().methodIs("HEAD");
         if (stages().recorder().recordsRequests()) {
-            summary.keepRequestLine(request.head(), context.settings().http().tokenHeader());
+            summary.keepRequestLine(request.head(), context.tokenHeader());
         }
     }
 
@@ -255,8 +255,7 @@ public final class HttpExchange extends RelayedExchange {
     public String clean(String words) {
         return AnswerWords.clean(
                 words,
-                AccessTokenExtractor.allTokens(
-                        request.head(), context.settings().http().tokenHeader()),
+                AccessTokenExtractor.allTokens(request.head(), context.tokenHeader()),
                 authenticated().routed().headers());
     }
 
@@ -278,7 +277,10 @@ public final class HttpExchange extends RelayedExchange {
                 client.failureOfDirector(failed && summary.grpcErrorFields == null ? summary.describeAnswer() : null);
         if (failure != null) {
             reportFailure(failure);
-        } else if (slot != null && !failed && answer != ExchangeOutcome.BUSY) {
+        } else if (slot != null
+                && !failed
+                && answer != ExchangeOutcome.BUSY
+                && answer != ExchangeOutcome.FAILED_FOR_NOW) {
             slot.endpoint().recordSuccess();
         }
     }

@@ -38,13 +38,15 @@ final class OutcomeReporter {
 
     void onAnswered() {
         switch (summary.outcome()) {
-            case THROTTLED, EXHAUSTED, BUSY, BUSY_ERROR -> report(RequestOutcome.THROTTLED, "");
+            case THROTTLED, EXHAUSTED, BUSY, FAILED_FOR_NOW, BUSY_ERROR -> report(RequestOutcome.THROTTLED, "");
             case UNAVAILABLE, FAILED, INTERNAL_ERROR, DEADLINE_EXCEEDED, UNANSWERED, BROKEN_STREAM ->
                 report(RequestOutcome.FAILED, summary.describeAnswer());
             case ACCEPTED,
                     PARTLY_REJECTED,
                     REDIRECTED,
                     REJECTED,
+                    INVALID,
+                    TOO_LARGE,
                     UNSUPPORTED,
                     REQUEST_TIMEOUT,
                     INTERRUPTED,

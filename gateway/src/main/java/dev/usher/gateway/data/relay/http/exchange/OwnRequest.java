@@ -6,16 +6,17 @@ import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The client of a request that the gateway sends by itself on behalf of a sender's request: a copy, or a part of a
-/// trace export. It has an [HttpExchange] of its own, and by default discards the response. *Confined to one event
-/// loop.*
+/// The client of a request that the gateway sends by itself: a copy, a part of a trace export, or an export of syslog
+/// messages. It has an [HttpExchange] of its own, and by default discards the response. *Confined to one event loop.*
 public abstract class OwnRequest implements ClientStream {
 
     private final ClientConnectionContext original;
@@ -24,17 +25,34 @@ public abstract class OwnRequest implements ClientStream {
     private @Nullable HttpExchange exchange;
 
     protected OwnRequest(HttpExchange of) {
-        this.original = of.context;
-        this.fromTrustedProxy = of.isFromTrustedProxy();
-        this.allocator = of.client().allocator();
+        this(of.context, of.isFromTrustedProxy(), of.client().allocator());
+    }
+
+    protected OwnRequest(ClientConnectionContext context, boolean fromTrustedProxy, ByteBufAllocator allocator) {
+        this.original = context;
+        this.fromTrustedProxy = fromTrustedProxy;
+        this.allocator = allocator;
     }
 
     /// Creates the exchange with a copy of `head`. Must not be called while a request is being parsed.
     ///
     /// @param done called once when it ends, before its Director is released
     protected final HttpExchange create(HttpHead head, RequestDispatcher dispatcher, Consumer<ExchangeSummary> done) {
+        original.loop().requestHead.copyFrom(head);
+        return create(dispatcher, done);
+    }
+
+    /// The same with the text of a head.
+    protected final HttpExchange create(byte[] head, RequestDispatcher dispatcher, Consumer<ExchangeSummary> done) {
+        if (HttpHeadParser.parse(Unpooled.wrappedBuffer(head), original.loop().requestHead, head.length)
+                != head.length) {
+            throw new IllegalArgumentException("head of an own request: not parsed (expected: valid HTTP/1.1)");
+        }
+        return create(dispatcher, done);
+    }
+
+    private HttpExchange create(RequestDispatcher dispatcher, Consumer<ExchangeSummary> done) {
         var loop = original.loop();
-        loop.requestHead.copyFrom(head);
         loop.requestHead.expectContinue = false;
         var stages = original.stages();
         var own = new RequestStages(

@@ -50,8 +50,7 @@ public abstract class RelayedExchange {
     RelayedExchange(ClientStream client, ClientConnectionContext context, long startedNanos, long headCompleteNanos) {
         this.client = client;
         this.context = context;
-        this.request = new RelayedRequest(
-                context.loop(), client.allocator(), context.settings().http().tokenHeader());
+        this.request = new RelayedRequest(context.loop(), client.allocator(), context.tokenHeader());
         this.summary = new ExchangeSummary(
                 request.head(), context.peer(), context.settings().tls() != null, startedNanos, headCompleteNanos);
     }
@@ -228,7 +227,7 @@ public abstract class RelayedExchange {
         }
         summary.source = source;
         var credential = context.loop().credential;
-        credential.find(request.head(), context.settings().http().tokenHeader());
+        credential.find(request.head(), context.tokenHeader());
         var result = again
                 ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
                 : authoriser.authorise(source, request.head(), credential);

@@ -22,6 +22,12 @@ public record ForwardingHeaders(
         boolean usesForwardedHeader,
         Supplier<byte[]> certificateLine) {
 
+    private static final byte[] NO_BYTES = {};
+
+    /// For a request that has no client.
+    public static final ForwardingHeaders NONE =
+            new ForwardingHeaders(NO_BYTES, NO_BYTES, NO_BYTES, NO_BYTES, false, () -> NO_BYTES);
+
     public static ForwardingHeaders of(IpAddress address, ListenerSettings listener, Supplier<byte[]> certificateLine) {
         var peer = address.toString();
         var proto = listener.tls() != null ? "https" : "http";

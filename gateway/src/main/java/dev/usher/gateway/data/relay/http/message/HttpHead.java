@@ -457,4 +457,10 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
         } while (bytes[position] == ':');
         return bytes[position] == ']' ? position + 1 : start;
     }
+
+    /// The first value of the field with this lower-case name; empty if there is none.
+    public String valueOf(String name) {
+        int index = indexOf(name, 0);
+        return index < 0 ? "" : value(index);
+    }
 }

@@ -9,12 +9,11 @@ import dev.usher.gateway.data.relay.http.message.HttpCharacters;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
 import dev.usher.gateway.data.relay.http.message.HttpHeadWriter;
+import dev.usher.gateway.data.relay.http.message.RetryAfter;
 import dev.usher.gateway.data.relay.otlp.ExportFormat;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +52,7 @@ record DirectorAnswer(
             case ACCEPTED, PARTLY_REJECTED -> Meaning.ACCEPTED;
             case THROTTLED, BUSY, UNAVAILABLE -> Meaning.THROTTLED;
             case FAILED,
+                    FAILED_FOR_NOW,
                     REQUEST_TIMEOUT,
                     DEADLINE_EXCEEDED,
                     INTERRUPTED,
@@ -61,7 +61,7 @@ record DirectorAnswer(
                     ENDED_BY_GATEWAY,
                     ABANDONED -> Meaning.FAILED;
             case INTERNAL_ERROR, BUSY_ERROR, UNSUPPORTED -> Meaning.ERROR;
-            case REJECTED, REDIRECTED, EXHAUSTED -> Meaning.REFUSED;
+            case REJECTED, INVALID, TOO_LARGE, REDIRECTED, EXHAUSTED -> Meaning.REFUSED;
         };
     }
 
@@ -84,12 +84,7 @@ record DirectorAnswer(
         if (grpcStatus != null) {
             return GrpcFields.waitMillis(fields());
         }
-        var value = field("retry-after");
-        if (value.matches("\\d{1,12}")) {
-            return TimeUnit.SECONDS.toMillis(Long.parseLong(value));
-        }
-        var date = DateFormatter.parseHttpDate(value);
-        return date == null ? -1 : Math.max(0, date.toInstant().toEpochMilli() - epochMillis);
+        return RetryAfter.millis(field("retry-after"), epochMillis);
     }
 
     /// The first value in the head or the trailer; empty if there is none.

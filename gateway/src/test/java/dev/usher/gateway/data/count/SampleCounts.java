@@ -1,9 +1,7 @@
-package dev.usher.gateway.testkit;
+package dev.usher.gateway.data.count;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.ListenerName;
-import dev.usher.gateway.data.count.ListenerCounts;
-import dev.usher.gateway.data.count.SenderTable;
 
 /// Counters for tests without a gateway.
 public final class SampleCounts {

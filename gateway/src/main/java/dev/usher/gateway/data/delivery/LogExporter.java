@@ -1,0 +1,49 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.director.EndpointHealth;
+import io.netty.buffer.ByteBuf;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What `director_protocol: otlp_http` needs of the gateway for one listener. *Confined to one event loop.*
+public interface LogExporter {
+    /// Those of the event loop.
+    ExportLanes lanes();
+
+    /// Those of the process.
+    ArrivalStamps stamps();
+
+    String listenerName();
+
+    /// Null unless a Device with this address is registered.
+    @Nullable
+    String deviceName(IpAddress source);
+
+    /// Sends an `ExportLogsServiceRequest`, and takes over `body`.
+    ///
+    /// @param done called once in a later task, unless the request is cancelled before
+    Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done);
+
+    interface Request {
+        /// Whether the Director may have got it.
+        boolean wasSent();
+
+        /// Whether a part of it is still in the gateway's process.
+        boolean isInProcess();
+
+        void cancel();
+    }
+
+    /// @param code that of a [Trouble], if the request was not accepted
+    /// @param waitMillis negative if the Director names no time
+    /// @param rejectedRecords those of a partial success
+    /// @param quote the Director's words, fit to be shown
+    record Answer(
+            ExchangeOutcome outcome,
+            String code,
+            long waitMillis,
+            long rejectedRecords,
+            @Nullable String quote) {}
+}

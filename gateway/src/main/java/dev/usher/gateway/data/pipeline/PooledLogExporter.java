@@ -1,0 +1,107 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.delivery.ArrivalStamps;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.ExportLanes;
+import dev.usher.gateway.data.delivery.LogExporter;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.loop.AdmittedConnection;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.UpstreamConnector;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
+import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
+import dev.usher.gateway.data.relay.http.exchange.RequestStages;
+import dev.usher.gateway.data.relay.http.logs.LogRequest;
+import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
+import dev.usher.gateway.data.relay.http.message.IdentityFields;
+import io.netty.buffer.ByteBuf;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Sends the exports of a syslog listener through the connection pools of HTTP. *Confined to one event loop.*
+record PooledLogExporter(ListenerContext listener, EventLoopState state) implements LogExporter {
+    private static final IpAddress NOBODY = IpAddress.v4(0);
+
+    @Override
+    public ExportLanes lanes() {
+        return state.exportLanes;
+    }
+
+    @Override
+    public ArrivalStamps stamps() {
+        return state.condition.arrivalStamps;
+    }
+
+    @Override
+    public String listenerName() {
+        return listener.name.value();
+    }
+
+    @Override
+    public @Nullable String deviceName(IpAddress source) {
+        return state.clusters.appliedSnapshot().deviceName(source);
+    }
+
+    @Override
+    public Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done) {
+        state.http.loop.readClock();
+        var connection = AdmittedConnection.of(listener, NOBODY, NOBODY);
+        var authoriser = new Authoriser(listener, state, null);
+        var dispatcher = new Dispatcher(listener, state, directors, endpoint);
+        var stages = new RequestStages(
+                new ListenerHttpConnection(connection, state),
+                authoriser,
+                dispatcher,
+                new HttpExchangeRecorder(connection, authoriser, state, false));
+        var context = new ClientConnectionContext(
+                state.http.loop,
+                stages,
+                listener.settings(),
+                NOBODY,
+                ForwardingHeaders.NONE,
+                new IdentityFields.Cache());
+        var request = new LogRequest(context, state.eventLoop, body, done);
+        var routed = directors.routed();
+        var host = routed.cluster()
+                .service(routed.service())
+                .hostOfDirector(endpoint.address().host(), endpoint.address().port());
+        request.send(new AuthenticatedExchange(routed, null), host, dispatcher);
+        return request;
+    }
+
+    /// The backlogs choose the Director, and send again.
+    private record Dispatcher(
+            ListenerContext listener, EventLoopState state, DirectorSelector directors, EndpointHealth endpoint)
+            implements RequestDispatcher {
+        @Override
+        public void connectUpstream(HttpExchange exchange) {
+            if (!directors.isSelectable(endpoint) || exchange.triedDirectors().any()) {
+                exchange.reject(RejectionCause.ROUTE_CHANGED);
+            } else if (Authoriser.canSetHeaders(exchange.authenticated())) {
+                UpstreamConnector.connectTo(
+                        endpoint.director(), state.clusters, listener.settings().timeouts(), exchange);
+            } else {
+                exchange.reject(RejectionCause.TOKEN_ATTRIBUTE_MISSING);
+            }
+        }
+
+        @Override
+        public boolean tryWithdrawRetry(HttpExchange exchange) {
+            return false;
+        }
+
+        @Override
+        public void onDirectorFailure(InFlightSlot slot, String reason) {
+            state.clusters.recordRequestFailure(slot.endpoint(), reason);
+        }
+
+        @Override
+        public void onRefusalOfSendersHost(HttpExchange exchange, int status) {}
+    }
+}

@@ -1,0 +1,162 @@
+package dev.usher.gateway.data.relay.http.logs;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.delivery.LogExporter;
+import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
+import dev.usher.gateway.data.relay.http.exchange.OwnRequest;
+import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
+import dev.usher.gateway.data.relay.http.message.HttpCharacters;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.http.message.RetryAfter;
+import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.data.relay.otlp.ExportResponses;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// One request with an export of syslog messages, as an exchange on the ordinary pools. *Confined to one event loop.*
+public final class LogRequest extends OwnRequest implements LogExporter.Request {
+    private final EventLoop eventLoop;
+    private final Consumer<LogExporter.Answer> done;
+    private final ByteBuf answer = Unpooled.buffer(0, ExportResponses.ANSWER_BYTES_MAX);
+    private ByteBuf body;
+    private @Nullable HttpHead answerHead;
+    private boolean started;
+    private boolean connected;
+    private boolean cancelled;
+
+    /// Takes over `body`.
+    public LogRequest(
+            ClientConnectionContext context, EventLoop eventLoop, ByteBuf body, Consumer<LogExporter.Answer> done) {
+        super(context, false, body.alloc());
+        this.eventLoop = eventLoop;
+        this.body = body;
+        this.done = done;
+    }
+
+    /// @param host for a service that names none
+    public void send(AuthenticatedExchange to, String host, RequestDispatcher dispatcher) {
+        if (!to.routed().cluster().service(to.routed().service()).gzip()) {
+            start(to, host + "\r\n", dispatcher);
+            return;
+        }
+        SteppedGzip.compress(takeBody(), eventLoop, compressed -> {
+            if (!cancelled) {
+                body = compressed;
+                start(to, host + "\r\nContent-Encoding: gzip\r\n", dispatcher);
+            }
+        });
+    }
+
+    private void start(AuthenticatedExchange to, String hostAndFields, RequestDispatcher dispatcher) {
+        var text = HttpCharacters.bytes("POST /v1/logs HTTP/1.1\r\nHost: " + hostAndFields
+                + "User-Agent: usher\r\nContent-Type: application/x-protobuf\r\nContent-Length: " + body.readableBytes()
+                + "\r\n\r\n");
+        create(text, dispatcher, this::onEnded);
+        started = true;
+        start(to, 0);
+    }
+
+    @Override
+    public void onDirectorConnected(boolean directorWritable) {
+        connected = true;
+        var sent = takeBody();
+        try {
+            sendOnce(sent);
+        } finally {
+            sent.release();
+        }
+    }
+
+    private ByteBuf takeBody() {
+        var taken = body;
+        body = Unpooled.EMPTY_BUFFER;
+        return taken;
+    }
+
+    @Override
+    public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
+        answerHead = response.compactCopy();
+    }
+
+    @Override
+    public void write(ByteBuf in, int count) {
+        int kept = Math.min(count, answer.maxWritableBytes());
+        answer.writeBytes(in, kept);
+        in.skipBytes(count - kept);
+    }
+
+    /// No Device can cause these answers, so they count towards an ejection.
+    @Override
+    public @Nullable String failureOfDirector(@Nullable String usual) {
+        return switch (exchange().summary().outcome()) {
+            case REDIRECTED, REJECTED, UNSUPPORTED ->
+                "answered " + exchange().summary().status();
+            default -> usual;
+        };
+    }
+
+    private void onEnded(ExchangeSummary summary) {
+        takeBody().release();
+        var cause = summary.cause();
+        var result = cause == null && answerHead != null
+                ? read(answerHead, summary.outcome())
+                : new LogExporter.Answer(
+                        summary.outcome(),
+                        Objects.requireNonNullElse(cause, RejectionCause.DIRECTOR_RESET)
+                                .code(),
+                        -1,
+                        0,
+                        null);
+        eventLoop.execute(() -> {
+            if (!cancelled) {
+                done.accept(result);
+            }
+        });
+    }
+
+    private LogExporter.Answer read(HttpHead head, ExchangeOutcome outcome) {
+        var json = ExportFormat.ofContentType(head.valueOf("content-type")) == ExportFormat.JSON;
+        var success = new ExportResponses(json ? ExportFormat.JSON : ExportFormat.PROTOBUF);
+        if (outcome == ExchangeOutcome.ACCEPTED) {
+            success.addSuccess(answer);
+        }
+        var words = outcome == ExchangeOutcome.ACCEPTED
+                ? success.message()
+                : AnswerWords.ofBody(head, ByteBufUtil.getBytes(answer));
+        return new LogExporter.Answer(
+                outcome,
+                Trouble.STATUS + head.status,
+                RetryAfter.millis(head.valueOf("retry-after"), exchange().epochMillis()),
+                success.rejectedSpans(),
+                words.isBlank() ? null : exchange().clean(words));
+    }
+
+    @Override
+    public boolean wasSent() {
+        var failure = connected ? exchange().summary().failure() : null;
+        return connected && (failure == null || !failure.isUnprocessed());
+    }
+
+    @Override
+    public boolean isInProcess() {
+        return !connected || exchange().pendingBytes() > 0;
+    }
+
+    @Override
+    public void cancel() {
+        cancelled = true;
+        if (started) {
+            exchange().reject(RejectionCause.DIRECTOR_TIMEOUT);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.usher.gateway.data.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsPartialSuccess;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+
+/// A store for logs by OTLP/HTTP, built on the official classes. *Thread-safe.*
+final class OtlpLogReceiver implements AutoCloseable {
+    final List<Stored> stored = Collections.synchronizedList(new ArrayList<>());
+
+    /// The path and the headers of the last request.
+    volatile String lastHead = "";
+
+    /// Gets the texts of an export, and gives the status.
+    volatile ToIntFunction<List<String>> status = _ -> 200;
+
+    volatile int rejectedRecords;
+
+    private final HttpServer server;
+
+    record Stored(Map<String, String> resource, String text, long nanos) {}
+
+    OtlpLogReceiver() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+        server.createContext("/", exchange -> {
+            lastHead = exchange.getRequestURI() + " " + exchange.getRequestHeaders();
+            var body = exchange.getRequestBody();
+            var records = read(
+                    exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body);
+            int code = status.applyAsInt(records.stream().map(Stored::text).toList());
+            stored.addAll(code == 200 ? records : List.of());
+            var success = ExportLogsServiceResponse.newBuilder()
+                    .setPartialSuccess(ExportLogsPartialSuccess.newBuilder()
+                            .setRejectedLogRecords(rejectedRecords)
+                            .setErrorMessage("too old"));
+            var answer = code == 200 ? success.build().toByteArray() : "not now".getBytes(UTF_8);
+            exchange.sendResponseHeaders(code, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    private static List<Stored> read(InputStream body) throws IOException {
+        var records = new ArrayList<Stored>();
+        for (var device : ExportLogsServiceRequest.parseFrom(body).getResourceLogsList()) {
+            var resource = device.getResource().getAttributesList().stream()
+                    .collect(Collectors.toMap(
+                            KeyValue::getKey, each -> each.getValue().getStringValue()));
+            device.getScopeLogs(0)
+                    .getLogRecordsList()
+                    .forEach(each ->
+                            records.add(new Stored(resource, each.getBody().getStringValue(), each.getTimeUnixNano())));
+        }
+        return records;
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    List<String> texts() {
+        return List.copyOf(stored).stream().map(Stored::text).toList();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.usher.gateway.data.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.testkit.ConnectionFaults;
+import dev.usher.gateway.testkit.Sockets;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import dev.usher.gateway.testkit.UdpPeer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class SyslogByOtlpIT {
+    private static final String TCP = "protocol: tcp, framing: lf";
+    private static final String OTLP = ", director_protocol: otlp_http";
+
+    @AutoClose
+    private final OtlpLogReceiver store;
+
+    SyslogByOtlpIT() throws IOException {
+        store = new OtlpLogReceiver();
+    }
+
+    @Test
+    void equalDatagramsArriveWithTheirDeviceAndDifferentTimes() {
+        try (var gateway = options("protocol: udp" + OTLP).start();
+                var device = new UdpPeer("127.0.0.9", 0)) {
+            device.send(gateway, "<13>two\nlines\n");
+            device.send(gateway, "<13>two\nlines\n");
+            awaitSettled(gateway, 2);
+
+            assertThat(store.texts()).containsExactly("<13>two\nlines", "<13>two\nlines");
+            assertThat(store.stored).map(OtlpLogReceiver.Stored::nanos).doesNotHaveDuplicates();
+            assertThat(store.stored.getFirst().resource())
+                    .containsEntry("client.address", "127.0.0.9")
+                    .containsEntry("service.name", "agents");
+        }
+    }
+
+    @Test
+    void aRequestHasThePrefixHeadersAndCompressionOfItsService() throws IOException {
+        var cluster =
+                "[{name: eu-west, type: pool, directors: [{name: a, address: 127.0.0.1, services: {http: %d}}], services: {http: {path_prefix: /otlp, compression: gzip, host: logs.example, headers: {set: {X-Scope-OrgID: blue}}}}}]";
+        try (var gateway = TestGatewayOptions.with()
+                .clusters(cluster.formatted(store.port()))
+                .listener(TCP + OTLP)
+                .start()) {
+            var sent = send(gateway, 10_000);
+            awaitSettled(gateway, 10_000);
+
+            assertThat(store.texts()).isEqualTo(sent);
+            assertThat(store.lastHead)
+                    .startsWith("/otlp/v1/logs ")
+                    .contains("[gzip]", "[blue]", "Host=[logs.example]")
+                    .doesNotContain("0.0.0.0");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {308, 400, 401, 429, 502})
+    void messagesWaitWhileTheStatusQuotesTheDirector(int status) throws IOException {
+        store.status = _ -> status;
+        try (var gateway = options(TCP + OTLP).start()) {
+            var sent = send(gateway, 3);
+            awaitQuote(gateway, "status_" + status, "not now");
+
+            store.status = _ -> 200;
+            awaitSettled(gateway, 3);
+
+            assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED) > 0).isEqualTo(status == 502);
+        }
+    }
+
+    @Test
+    void aBatchIsHalvedAndOnlyTheBadMessageIsGivenUp() throws IOException {
+        store.status = texts -> texts.size() > 20 ? 413 : texts.contains("<13>40") ? 400 : 200;
+        try (var gateway = options(TCP + OTLP).start()) {
+            var sent = new ArrayList<>(send(gateway, 100));
+            awaitSettled(gateway, 100);
+
+            sent.remove(40);
+            assertThat(store.texts()).isEqualTo(sent);
+            assertThat(Count.OF_MESSAGES).map(gateway::messages).containsExactly(100L, 99L, 0L, 0L, 1L, 0L);
+            awaitQuote(gateway, "status_400", "not now");
+        }
+    }
+
+    @Test
+    void aPartialSuccessIsCountedWithItsReasonAndNotRepeated() throws IOException {
+        store.rejectedRecords = 2;
+        try (var gateway = options(TCP + OTLP).start()) {
+            var sent = send(gateway, 5);
+            awaitSettled(gateway, 5);
+
+            assertThat(store.texts()).isEqualTo(sent);
+            assertThat(gateway.ledger().dropped()).isEqualTo(2);
+            awaitQuote(gateway, "records_rejected", "too old");
+        }
+    }
+
+    @Test
+    void whatWasSpooledForTcpIsReplayedWithItsTimeOfArrival(@TempDir Path folder) throws IOException {
+        long before = Ticker.system().epochMillis();
+        var sent = spool(TCP, folder);
+        long after = Ticker.system().epochMillis();
+
+        try (var gateway = options(TCP + OTLP + ", spool: {}").dataDir(folder).start()) {
+            awaitSettled(gateway, sent.size());
+
+            assertThat(store.texts()).isEqualTo(sent);
+            assertThat(store.stored)
+                    .allSatisfy(each -> assertThat(each.nanos() / 1_000_000).isBetween(before, after));
+        }
+    }
+
+    @Test
+    void whatWasSpooledForOtlpIsReplayedByTcp(@TempDir Path folder) throws IOException {
+        var sent = spool(TCP + OTLP, folder);
+
+        try (var collector = new LineCollector();
+                var gateway = TestGatewayOptions.with()
+                        .director("a", collector.port())
+                        .listener(TCP + ", spool: {}")
+                        .dataDir(folder)
+                        .start()) {
+            awaitSettled(gateway, sent.size());
+
+            assertThat(collector.lines()).containsExactlyElementsOf(sent);
+        }
+    }
+
+    private List<String> spool(String listener, Path folder) throws IOException {
+        try (var gateway = options(listener + ", spool: {}").dataDir(folder).start()) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            var sent = send(gateway, 50);
+            ConnectionFaults.await("all are spooled", () -> gateway.ledger().spooled() == sent.size());
+            return sent;
+        }
+    }
+
+    private TestGatewayOptions options(String listener) {
+        return TestGatewayOptions.with().director("a", store.port()).listener(listener);
+    }
+
+    private static List<String> send(TestGateway gateway, int count) throws IOException {
+        var messages = IntStream.range(0, count).mapToObj(i -> "<13>" + i).toList();
+        try (var device = Sockets.connect(gateway.port())) {
+            Sockets.write(device, String.join("\n", messages) + "\n");
+        }
+        return messages;
+    }
+
+    private static void awaitSettled(TestGateway gateway, int count) {
+        ConnectionFaults.await(
+                "all are settled",
+                () -> gateway.ledger().confirmed() + gateway.ledger().dropped() == count);
+    }
+
+    private static void awaitQuote(TestGateway gateway, String code, String words) {
+        var overview = gateway.dataPlane().overview();
+        ConnectionFaults.await(code, () -> {
+            overview.measureNow();
+            return overview.findings().stream()
+                    .anyMatch(each -> code.equals(each.subject().code())
+                            && words.equals(each.circumstances().quote()));
+        });
+    }
+}
