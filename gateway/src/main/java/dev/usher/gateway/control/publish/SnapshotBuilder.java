@@ -69,12 +69,15 @@ public final class SnapshotBuilder {
     }
 
     private static ListenerPolicy listener(ListenerSettings settings, Map<ClusterName, Cluster> clusters) {
+        var syslog = settings.protocol().syslog();
         return new ListenerPolicy(
                 settings.name(),
                 settings.routes(),
                 combinedAllowList(settings, clusters),
                 IpAllowList.of(settings.trustedProxies()),
-                settings.tokenRequirement());
+                settings.tokenRequirement(),
+                Map.of(),
+                syslog == null ? null : syslog.directorProtocol());
     }
 
     /// The addresses that at least one cluster behind the listener allows; null if one of them allows all.

@@ -64,7 +64,8 @@ final class SnapshotStateMerger {
                 reuse(before.connectionAllowList(), declared.connectionAllowList()),
                 reuseAllowList(before.trustedProxies(), declared.trustedProxies()),
                 declared.tokenRequirement(),
-                declared.deviceClusters());
+                declared.deviceClusters(),
+                declared.syslogProtocol());
         return next.equals(before) ? before : next;
     }
 

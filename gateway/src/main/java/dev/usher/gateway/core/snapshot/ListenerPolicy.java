@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 /// @param tokenRequirement whether requests need an access token
 /// @param deviceClusters by address, the clusters to which Devices are assigned; empty unless a route asks. It is
 /// shared, and never changed.
+/// @param syslogProtocol null unless its Directors get syslog messages by TCP or OTLP
 public record ListenerPolicy(
         ListenerName name,
         List<RoutingRule> routes,
         @Nullable IpAllowList connectionAllowList,
         IpAllowList trustedProxies,
         TokenRequirement tokenRequirement,
-        Map<IpAddress, ClusterName> deviceClusters) {
+        Map<IpAddress, ClusterName> deviceClusters,
+        @Nullable DirectorProtocol syslogProtocol) {
 
     public ListenerPolicy {
         routes = List.copyOf(routes);
@@ -39,10 +42,11 @@ public record ListenerPolicy(
             @Nullable IpAllowList connectionAllowList,
             IpAllowList trustedProxies,
             TokenRequirement tokenRequirement) {
-        this(name, routes, connectionAllowList, trustedProxies, tokenRequirement, Map.of());
+        this(name, routes, connectionAllowList, trustedProxies, tokenRequirement, Map.of(), null);
     }
 
     public ListenerPolicy withDeviceClusters(Map<IpAddress, ClusterName> assigned) {
-        return new ListenerPolicy(name, routes, connectionAllowList, trustedProxies, tokenRequirement, assigned);
+        return new ListenerPolicy(
+                name, routes, connectionAllowList, trustedProxies, tokenRequirement, assigned, syslogProtocol);
     }
 }

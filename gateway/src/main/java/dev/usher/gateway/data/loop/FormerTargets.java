@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.loop;
 
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Where a listener sent before a reload changed its way to the Directors from UDP to TCP, or back. Any other port is
+/// Where a listener sent before a reload changed its way to the Directors (`director_protocol`). Any other port is
 /// meant for the successor's protocol, and datagrams to a TCP port can vanish without an error. *Thread-safe.*
 final class FormerTargets {
     final ListenerPolicy policy;
@@ -27,17 +28,17 @@ final class FormerTargets {
         this.last = new Comparison(before.version(), true);
     }
 
-    /// Whether a new port of one of the services of `removed` may be meant for the other of UDP and TCP. If no listener
+    /// Whether a new port of one of the services of `removed` may be meant for another protocol. If no listener
     /// uses the service any more, only TCP may try such a port, because a connection shows the mistake.
     static boolean mayChangeTransport(ListenerSettings removed, List<ListenerSettings> next) {
-        boolean udp = removed.protocol().sendsDatagrams();
+        var own = removed.protocol().directorProtocol();
         return RoutingRule.servicesOf(removed.routes()).stream().anyMatch(service -> {
             var transports = next.stream()
                     .filter(listener ->
                             RoutingRule.servicesOf(listener.routes()).contains(service))
-                    .map(listener -> listener.protocol().sendsDatagrams())
+                    .map(listener -> listener.protocol().directorProtocol())
                     .toList();
-            return transports.isEmpty() ? udp : !transports.contains(udp);
+            return transports.isEmpty() ? own != DirectorProtocol.TCP : !transports.contains(own);
         });
     }
 

@@ -65,6 +65,9 @@ public final class ListenerContext {
     /// Null unless new ports of its services may be meant for the other of UDP and TCP.
     private volatile @Nullable FormerTargets formerTargets;
 
+    /// Null unless it ends, and sends syslog by TCP or OTLP.
+    private volatile @Nullable ReassignedPorts reassignedPorts;
+
     /// When its last connections are cut; null while it listens.
     private volatile @Nullable Long closeDeadlineNanos;
 
@@ -153,7 +156,15 @@ public final class ListenerContext {
     /// False if the ports in `snapshot` are meant for another protocol. The listener then has no Director.
     public boolean mayUseDirectors(ConfigurationSnapshot snapshot) {
         var former = formerTargets;
-        return former == null || former.areUnchangedIn(snapshot);
+        if (former != null && !former.areUnchangedIn(snapshot)) {
+            return false;
+        }
+        var reassigned = reassignedPorts;
+        if (reassigned == null) {
+            return true;
+        }
+        var policy = policy(snapshot);
+        return policy == null || !reassigned.includeAnyOf(policy, snapshot);
     }
 
     /// Keeps what the next snapshot will no longer say about this listener. The routes and access rules of a
@@ -174,16 +185,18 @@ public final class ListenerContext {
         }
         boolean changesTransport = successor == null
                 ? FormerTargets.mayChangeTransport(settings(), next)
-                : successor.sendsDatagrams() != own.sendsDatagrams();
+                : successor.directorProtocol() != own.directorProtocol();
         if (policy != null && changesTransport) {
             formerTargets = new FormerTargets(policy, snapshot);
         }
+        reassignedPorts = own.syslog() == null ? null : new ReassignedPorts(own.directorProtocol());
     }
 
     /// Undoes [#prepareEnd].
     public void cancelEnd() {
         lastPolicy = null;
         formerTargets = null;
+        reassignedPorts = null;
     }
 
     public void open() {

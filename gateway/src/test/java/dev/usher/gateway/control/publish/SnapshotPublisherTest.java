@@ -20,6 +20,7 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -58,6 +59,18 @@ class SnapshotPublisherTest {
         publisher.publish();
 
         assertThat(snapshots.current().version()).isOne();
+    }
+
+    @Test
+    void publishesAnotherNameOfADevice() {
+        var address = IpAddress.v4(1);
+        for (var name : List.of("old", "new")) {
+            publisher.updateConfig(
+                    new ConfigurationSnapshot(0, Map.of(), Map.of(), true, Map.of(address, name)), () -> {});
+            publisher.publish();
+
+            assertThat(snapshots.current().deviceName(address)).isEqualTo(name);
+        }
     }
 
     @Test

@@ -41,6 +41,14 @@ public sealed interface ListenerProtocol permits HttpListenerSettings, TcpListen
         return false;
     }
 
+    /// `TCP` also for a listener that relays requests or bytes.
+    default DirectorProtocol directorProtocol() {
+        if (sendsDatagrams()) {
+            return DirectorProtocol.UDP;
+        }
+        return exportsOtlp() ? DirectorProtocol.OTLP_HTTP : DirectorProtocol.TCP;
+    }
+
     /// Null if the listener keeps nothing on disk.
     default @Nullable SpoolSettings spool() {
         return null;
