@@ -326,8 +326,10 @@ listeners:
     # CAP_NET_ADMIN and routing). Default: none.
     source_address: syslog_header
     # Where syslog messages end: lf, octet_counted, or auto (either of them, a NUL, or no line end at all). With none,
-    # bytes are relayed both ways, a connection ends with its Director, and the next five keys are not allowed. Default: none.
+    # bytes are relayed both ways, a connection ends with its Director, and the keys for messages are not allowed. Default: none.
     framing: auto
+    # tcp, or otlp_http for OTLP log exports to an HTTP service, which acknowledges them. Default: tcp.
+    director_protocol: tcp
     # The framing for Directors: as_received, octet_counted, or lf, for which a line feed within a message becomes a space.
     # Default: as_received.
     director_framing: lf
@@ -444,6 +446,7 @@ listeners:
     # A TCP service. Required.
     target: {cluster: collectors, service: syslog}
     # The default is udp. With tcp, which the keys below need, each datagram is one message on a shared connection.
+    # With otlp_http, it is one record of an OTLP log export.
     director_protocol: tcp
     # lf or octet_counted. Default: lf.
     director_framing: lf
@@ -623,6 +626,8 @@ clusters:
         path_prefix: /otlp
         # The Host that Directors get: sender, director (its own name), or a fixed name. Default: sender.
         host: sender
+        # none, or gzip for the exports of listeners with director_protocol: otlp_http. Default: none.
+        compression: none
         # With hash_on: trace_id, the limits of trace exports; docs/traffic/tail-sampling.md explains them.
         traces:
           # The largest export of a sender, before and after decompression. 64KiB..256MiB. Default: 20MiB.

@@ -4,12 +4,14 @@ import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.configreader.ScalarParser;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.JsonToYaml;
 import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAddress;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerKind;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -27,8 +29,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /// The flags of `usher gateway` that stand for a file with one listener and one pool. The file's reader checks them.
 final class GatewayFlags {
@@ -48,6 +52,8 @@ final class GatewayFlags {
             Map.entry("path_prefix", "--to"),
             Map.entry("match.ingest", "--ingest"),
             Map.entry("director_framing", "--director-framing"),
+            Map.entry("director_protocol", "--director-protocol"),
+            Map.entry("listeners[0].target", "--to"),
             Map.entry("hash_on", "--hash-on"),
             Map.entry("sources", "--allow"),
             Map.entry("health.path", "--health-path"),
@@ -58,9 +64,17 @@ final class GatewayFlags {
             Map.entry("spool.size", "--spool-size"),
             Map.entry("data_dir", "--spool"));
 
-    enum DirectorProtocol {
-        UDP,
-        TCP
+    /// Reads the word as a file does.
+    static final class DirectorProtocolWord implements ITypeConverter<DirectorProtocol> {
+        @Override
+        public DirectorProtocol convert(String text) {
+            try {
+                return ScalarParser.constant(List.of(DirectorProtocol.values())).apply(text);
+            } catch (IllegalArgumentException _) {
+                throw new TypeConversionException(
+                        text + " (expected: udp, tcp, or otlp_http for the Directors' OTLP/HTTP port)");
+            }
+        }
     }
 
     @Option(
@@ -94,8 +108,10 @@ final class GatewayFlags {
 
     @Option(
             names = "--director-protocol",
+            converter = DirectorProtocolWord.class,
             paramLabel = "PROTOCOL",
-            description = "With --protocol udp: udp (default), or tcp to send each datagram on as a syslog line.")
+            description = "How Directors get the messages of --protocol syslog or udp: otlp_http as OTLP logs, tcp as"
+                    + " syslog lines, or udp (only for UDP senders). Default: as they came.")
     private @Nullable DirectorProtocol directorProtocol;
 
     @Option(
@@ -229,6 +245,11 @@ final class GatewayFlags {
             notes.add(
                     "a closed UDP port takes a Director out; to notice a dead machine too, use --health-port instead");
         }
+        if (relaysSyslogAsItIs()
+                && directors.stream()
+                        .anyMatch(url -> DirectorAddress.forbidsTls(url) || DirectorAddress.needsTls(url))) {
+            notes.add("--to has URLs, but Directors get no HTTP; for OTLP logs, give --director-protocol otlp_http");
+        }
         if (protocol == ListenerKind.FLOW) {
             notes.add(
                     "Directors see this gateway's address for all exporters; source_address in a file keeps them apart");
@@ -246,7 +267,7 @@ final class GatewayFlags {
     }
 
     private boolean sendsDatagrams() {
-        return isUdp() && directorProtocol != DirectorProtocol.TCP;
+        return isUdp() && (directorProtocol == null || directorProtocol == DirectorProtocol.UDP);
     }
 
     private boolean isUdp() {
@@ -269,6 +290,7 @@ final class GatewayFlags {
             throw new IllegalArgumentException("--discover: " + discover + " with --to (expected: only one of them)");
         }
         spool.check();
+        checkDirectorProtocol();
         if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
@@ -285,17 +307,33 @@ final class GatewayFlags {
         if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
             throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
         }
-        if (directorProtocol != null && protocol != ListenerKind.UDP) {
-            throw new IllegalArgumentException(
-                    "--protocol: " + service() + " (expected: udp with --director-protocol)");
-        }
-        if (directorFraming != null && protocol != ListenerKind.SYSLOG && directorProtocol != DirectorProtocol.TCP) {
+        if (directorFraming != null && (!mayBeSyslog() || sendsDatagrams())) {
             throw new IllegalArgumentException("--director-framing: " + directorFraming
                     + " (expected: together with --protocol syslog, or with --protocol udp --director-protocol tcp)");
         }
         if ((isUdp() && listensWithTls()) || (sendsDatagrams() && connectsWithTls())) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " with a TLS flag (expected: no TLS with datagrams)");
+        }
+    }
+
+    private boolean mayBeSyslog() {
+        return protocol == ListenerKind.SYSLOG || protocol == ListenerKind.UDP;
+    }
+
+    private boolean relaysSyslogAsItIs() {
+        return mayBeSyslog() && directorProtocol != DirectorProtocol.OTLP_HTTP;
+    }
+
+    private void checkDirectorProtocol() {
+        if (directorProtocol != null && !mayBeSyslog()) {
+            throw new IllegalArgumentException(
+                    "--protocol: " + service() + " (expected: syslog or udp with --director-protocol)");
+        }
+        var forRequests = to.flagForRequests(directors);
+        if (forRequests != null && relaysSyslogAsItIs()) {
+            throw new IllegalArgumentException("--protocol: " + service() + " (expected: http or grpc with "
+                    + forRequests + "); to send syslog as OTLP logs, give --director-protocol otlp_http");
         }
     }
 
@@ -307,7 +345,10 @@ final class GatewayFlags {
         if (hashOn != null && !TypedText.keyword(hashOn).equals("source")) {
             return "--hash-on " + hashOn;
         }
-        return ingest != null ? "--ingest" : to.flagForRequests(directors);
+        if (ingest != null) {
+            return "--ingest";
+        }
+        return mayBeSyslog() ? null : to.flagForRequests(directors);
     }
 
     private static String flagOf(String path) {
@@ -332,8 +373,8 @@ final class GatewayFlags {
                             case SYSLOG -> JsonObject.of("protocol", "tcp", "framing", "auto");
                             case FLOW -> JsonObject.of("protocol", "udp", "flow", "auto");
                         });
-        if (directorProtocol == DirectorProtocol.TCP) {
-            listener.put("director_protocol", "tcp");
+        if (directorProtocol != null && !sendsDatagrams()) {
+            listener.put("director_protocol", directorProtocol.name().toLowerCase(Locale.ROOT));
         }
         if (directorFraming != null) {
             listener.put("director_framing", directorFraming);

@@ -16,6 +16,7 @@ import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.OpenRouteCheck;
+import dev.usher.gateway.core.config.OtlpServiceCheck;
 import dev.usher.gateway.core.config.TcpTenantCheck;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -264,9 +265,11 @@ public final class ConfigurationReconciler implements AutoCloseable {
                 .filter(cluster -> !served.declared().contains(cluster.name()))
                 .toList();
         var warnings = configuration.listeners().stream()
-                .flatMap(listener -> Stream.concat(
-                        TcpTenantCheck.warnings(listener, stored).stream(),
-                        OpenRouteCheck.warnings(listener, stored).stream()))
+                .flatMap(listener -> Stream.of(
+                        TcpTenantCheck.warnings(listener, stored),
+                        OtlpServiceCheck.problems(listener, stored),
+                        OpenRouteCheck.warnings(listener, stored)))
+                .flatMap(List::stream)
                 .toList();
         warnings.stream()
                 .filter(warning -> !loggedTenantWarnings.contains(warning))

@@ -19,6 +19,7 @@ record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
         names.stream().map(clusters::get).filter(Objects::nonNull).forEach(this::check);
         TcpTenantCheck.warnings(listener, clusters.values()).forEach(text -> section.addWarning("protocol", text));
         var key = section.count("routes") > 0 ? "routes" : "target";
+        OtlpServiceCheck.problems(listener, clusters.values()).forEach(text -> section.addMistake(key, text));
         OpenRouteCheck.warnings(listener, clusters.values()).forEach(text -> section.addWarning(key, text));
     }
 

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -22,7 +23,7 @@ public final class TcpTenantCheck {
 
     public static List<String> warnings(ListenerSettings listener, Collection<ClusterSettings> clusters) {
         if (listener.protocol() instanceof HttpListenerSettings
-                || listener.protocol().sendsDatagrams()) {
+                || listener.protocol().directorProtocol() != DirectorProtocol.TCP) {
             return List.of();
         }
         var warnings = new ArrayList<String>();

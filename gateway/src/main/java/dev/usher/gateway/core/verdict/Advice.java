@@ -49,7 +49,8 @@ record Advice(List<ListenerSettings> listeners, boolean directorsOut) {
             case RESEND -> syslog.anyMatch(each -> !each.resend());
             case TCP_TO_DIRECTORS -> protocols.anyMatch(ListenerProtocol::sendsDatagrams);
             case OCTET_COUNTING ->
-                syslog.anyMatch(each -> each.directorFraming() != SyslogSettings.DirectorFraming.OCTET_COUNTED);
+                syslog.anyMatch(each ->
+                        !each.exportsOtlp() && each.directorFraming() != SyslogSettings.DirectorFraming.OCTET_COUNTED);
             case WAIVE_TOKENS ->
                 listeners.stream()
                         .anyMatch(each -> each.tokenRequirement() != ListenerSettings.TokenRequirement.NOT_REQUIRED);

@@ -106,7 +106,8 @@ class PoolCommandsIT extends CommandFixture {
 
         assertThat(run(flags + "udp --to-tls").ok()).contains("director_protocol: tcp", "tls:");
         assertThat(run(flags + "udp --tls-key none").failed(2)).contains("no TLS with datagrams");
-        assertThat(run(flags + "flow").failed(2)).contains("--protocol: flow (expected: udp with --director-protocol)");
+        assertThat(run(flags + "flow").failed(2))
+                .contains("--protocol: flow (expected: syslog or udp with --director-protocol)");
     }
 
     @Test

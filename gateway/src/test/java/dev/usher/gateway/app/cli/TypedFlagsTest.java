@@ -50,6 +50,14 @@ class TypedFlagsTest {
             gateway --print --listen :1 --to 127.0.0.1:2 --director-framing lf | --protocol syslog
             gateway --print --listen :1 --to 127.0.0.1:2 --protocol udp --director-framing lf | --director-protocol tcp
             gateway --print --listen :1 --to 127.0.0.1:2 --protocol udp --director-protocol tcp --director-framing as_received | --director-framing: as_received (expected: lf, octet_counted)
+            GATEWAY --director-protocol otlp | otlp_http
+            GATEWAY --director-protocol otlp_grpc | otlp_http
+            GATEWAY --director-protocol udp | --director-protocol: udp (expected: tcp, otlp_http)
+            GATEWAY --director-protocol otlp_http --director-framing lf | --director-framing: has no effect
+            GATEWAY --to-header X-Org:1 | give --director-protocol otlp_http
+            gateway --print --listen :1 --to http://127.0.0.1:2/otlp --protocol udp | give --director-protocol otlp_http
+            gateway --print --listen :1 --to http://127.0.0.1:2/otlp --director-protocol otlp_http | syslog or udp
+            gateway --print --listen :1 --to http://127.0.0.1:2/v1/logs --protocol udp --director-protocol otlp_http | --to: listener udp sends OTLP
             GATEWAY --to-tls false | a switch takes no value
             spool export a.yaml --to 127.0.0.1:514 | (expected: a file
             token new a --name b | only one of them
@@ -70,6 +78,16 @@ class TypedFlagsTest {
         assertThat(run(GATEWAY.replace("syslog", protocol) + " --director-framing " + framing)
                         .ok())
                 .contains("director_framing: " + framing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"syslog", "udp"})
+    void syslogByOtlpTakesTheFlagsOfRequests(String protocol) {
+        var file = run("gateway --print --listen :1 --director-protocol otlp_http --to https://127.0.0.1:2/otlp"
+                        + " --to-header X-Org:a --spool spool --protocol " + protocol)
+                .ok();
+
+        assertThat(file).contains("director_protocol: otlp_http", "/otlp", "X-Org: a", "tls:", "host: director");
     }
 
     @Test

@@ -6,13 +6,17 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.SettingsLevels;
+import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings.Protocol;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.TestCertificates;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +73,36 @@ class ClusterServiceSettingsTest {
 
         row = done(editors.clusters.update(AUTHOR, EU, null, "{\"services\": null}", false));
         assertThat(row.settings().policies().services()).isEmpty();
+    }
+
+    @Test
+    void compressionOutlastsOtherEditsAndNeedsNewerGatewaysOnlyWhileItIsOn() {
+        done(update(new JsonObject().put("compression", "gzip")));
+
+        var row = done(editors.clusters.update(AUTHOR, EU, null, "{\"retry\": {\"budget_percent\": 10}}", false));
+        assertThat(SettingsLevels.needed(row.settings())).containsEntry("services.*.compression: gzip", 6);
+
+        row = done(update(new JsonObject().put("compression", "none")));
+        assertThat(SettingsLevels.needed(row.settings())).doesNotContainValue(6);
+    }
+
+    @Test
+    void aPathThatAnOtlpListenerCannotFollowIsRefused() {
+        var file = """
+                version: 1
+                store:
+                listeners:
+                  - {name: in, protocol: syslog, address: "127.0.0.1:0", director_protocol: otlp_http,
+                     target: {cluster: eu-west, service: http}}
+                """;
+        editors.declared =
+                DeclaredClustersAndListeners.of(GatewayConfiguration.parse("gateway.yaml", file, Path.of(""), _ -> null)
+                        .value());
+
+        assertThat(refused(update(new JsonObject().put("path_prefix", "/{tenant}"))))
+                .singleElement()
+                .asString()
+                .contains("listener in sends OTLP", "expected: a fixed path");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody.DirectorEntry;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.core.config.ListenerLoops;
+import dev.usher.gateway.core.config.OtlpServiceCheck;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTypeKeys;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
@@ -113,6 +114,7 @@ final class ClusterDirectorRules {
             checkAddresses(context, body, settings, violations);
             checkLoops(context, settings, violations);
         }
+        checkOtlpServices(context, settings, violations);
 
         settings.directors().stream()
                 .filter(director -> !director.address().isEmpty()
@@ -166,6 +168,19 @@ final class ClusterDirectorRules {
                         "directors[" + settings.directors().indexOf(target.director()) + "]",
                         Code.INVALID_VALUE,
                         mistake));
+    }
+
+    /// Refuses only what the request adds, as a listener may have come after the cluster.
+    private static void checkOtlpServices(
+            ValidationContext context, ClusterSettings settings, RuleViolationCollector violations) {
+        var row = context.cluster(settings.name());
+        List<ClusterSettings> before = row == null ? List.of() : List.of(row.settings());
+        for (var listener : context.declared().listenerSettings()) {
+            var known = OtlpServiceCheck.problems(listener, before);
+            OtlpServiceCheck.problems(listener, List.of(settings)).stream()
+                    .filter(problem -> !known.contains(problem))
+                    .forEach(problem -> violations.addAt("services", Code.INVALID_VALUE, problem));
+        }
     }
 
     /// Ignores addresses that the same Director has in another cluster, which [#checkSelectable] reports.

@@ -25,6 +25,9 @@ final class CopyChecks {
             return "copy_to: " + copy.to() + " (expected: together with framing, as a byte stream cannot be copied)";
         }
         var sourceAddress = copy.sourceAddress();
+        if (protocol.exportsOtlp() && sourceAddress != null && sourceAddress.needsOwnConnection()) {
+            return "copy_to.source_address: " + OtlpListenerChecks.sourceAddressProblem(sourceAddress);
+        }
         boolean possible = sourceAddress == null
                 || !(protocol instanceof HttpListenerSettings)
                         && switch (sourceAddress) {

@@ -34,6 +34,6 @@ public record SpoolSettings(
                             .defaultNote("3.5 times the rate of arrival, and at least 500")
                             .doc("How many datagrams a second each target gets from the spool. New datagrams queue"
                                     + " behind the spooled ones, so it must exceed the rate at which Devices send."
-                                    + " It has no effect with `director_protocol: tcp`.")))
+                                    + " It has no effect with `director_protocol: tcp` or `otlp_http`.")))
             .doc("Keeps datagrams on disk while no Director takes them. It is not for `session: request_reply`.");
 }

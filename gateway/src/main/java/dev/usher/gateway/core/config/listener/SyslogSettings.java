@@ -9,6 +9,7 @@ import static dev.usher.foundation.setting.Keys.section;
 
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Section;
+import dev.usher.foundation.setting.Values;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public record SyslogSettings(
             FRAMING,
             choice("director_protocol", List.of(DirectorProtocol.TCP, DirectorProtocol.OTLP_HTTP))
                     .orElse(DirectorProtocol.TCP)
+                    .check(SyslogSettings::checkFraming)
                     .doc("How Directors get the messages. With `otlp_http`, which needs `framing`, each is a record of"
                             + " an OTLP log export, and the target, the fallback and the copy are HTTP services."),
             withFraming(choice("director_framing", DirectorFraming.AS_RECEIVED))
@@ -123,7 +125,7 @@ public record SyslogSettings(
                                 + " confirmed after 3.5 s, if that is sooner."),
                 duration("confirm_timeout", "60s", "100ms", "1d")
                         .doc("If a Director neither reads nor confirms for this long, the connection's messages go to"
-                                + " another one."),
+                                + " another one. With `otlp_http`, this is how long an answer may take."),
                 duration("director_idle_timeout", "1s", "1d")
                         .doc("Says that the Directors are collectors which end a silent connection after this time."
                                 + " It is needed only below 4s, where such a collector looks like a proxy whose"
@@ -172,5 +174,13 @@ public record SyslogSettings(
         return key.onlyIf(
                 values -> values.get(FRAMING) != Framing.NONE,
                 "has no effect (expected: together with framing: lf, octet_counted or auto)");
+    }
+
+    private static void checkFraming(DirectorProtocol protocol, Values values) {
+        if (protocol == DirectorProtocol.OTLP_HTTP && values.get(FRAMING) == Framing.NONE) {
+            values.mistake(
+                    "director_protocol",
+                    "otlp_http (expected: together with framing: lf, octet_counted or auto, as a record is one message)");
+        }
     }
 }

@@ -42,7 +42,8 @@ public record TcpListenerSettings(
                     SyslogSettings.withFraming(SpoolSettings.TCP))
             .derive("sourceAddress", TcpListenerSettings::readSourceAddress)
             .check(TcpListenerSettings::checkPassthrough)
-            .check(TcpListenerSettings::checkRoutes);
+            .check(TcpListenerSettings::checkRoutes)
+            .check(OtlpListenerChecks::check);
 
     public TcpListenerSettings {
         syslog = syslog == null || syslog.framing() == Framing.NONE ? null : syslog;

@@ -81,7 +81,8 @@ public record UdpListenerSettings(
                 integer("sessions", ListenerLimits.CONNECTIONS_DEFAULT, 1, 1_000_000)
                         .tagged(AT_ONCE)
                         .doc("How many sessions may be open. Each has a socket, so the gateway uses at most half of its"
-                                + " limit of open files for them. With `director_protocol: tcp` they have none."),
+                                + " limit of open files for them. With `director_protocol: tcp` or `otlp_http`"
+                                + " they have none."),
                 integer("sessions_per_source", 1_000, 1, 1_000_000)
                         .tagged(AT_ONCE)
                         .doc("How many sessions one address may have."),
@@ -257,20 +258,23 @@ public record UdpListenerSettings(
                             + " each Device)");
         }
         if (!sendsDatagrams()) {
-            checkTcpToDirectors(values);
+            checkSyslogToDirectors(values);
+            OtlpListenerChecks.check(this, values);
         }
     }
 
-    private void checkTcpToDirectors(Values values) {
+    private void checkSyslogToDirectors(Values values) {
+        var protocol = lowerCaseName(directorProtocol());
         if (flow != FlowProtocol.NONE) {
-            values.mistake("director_protocol", "tcp (expected: udp with flow, as flows are not syslog)");
+            values.mistake("director_protocol", protocol + " (expected: udp with flow, as flows are not syslog)");
         }
         if (session == SessionMode.REQUEST_REPLY) {
             values.mistake(
                     "session",
-                    "request_reply (expected: none or source with director_protocol: tcp, as syslog has no replies)");
+                    "request_reply (expected: none or source with director_protocol: " + protocol
+                            + ", as syslog has no replies)");
         }
-        if (sourceAddress == SourceAddressMode.PROXY_V2 || sourceAddress == SourceAddressMode.TRANSPARENT) {
+        if (sourceAddress.needsOwnConnection() && !exportsOtlp()) {
             values.mistake(
                     "source_address",
                     lowerCaseName(sourceAddress)
@@ -280,8 +284,8 @@ public record UdpListenerSettings(
         if (spool != null && spool.replayRate() != null) {
             values.warning(
                     "spool",
-                    "replay_rate has no effect (expected: absent with director_protocol: tcp, as the Director sets"
-                            + " the pace)");
+                    "replay_rate has no effect (expected: absent with director_protocol: " + protocol
+                            + ", as the Director sets the pace)");
         }
     }
 }
