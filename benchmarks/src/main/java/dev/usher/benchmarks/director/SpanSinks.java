@@ -10,12 +10,13 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /// Stub Directors that count the spans of exports, by HTTP with protobuf and by gRPC, on any path. They end with their
-/// `Vertx`. *Thread-safe.*
+/// `Vertx`. Log records have the same field numbers, and count alike. *Thread-safe.*
 public final class SpanSinks {
 
     /// The windows of a gRPC server on a busy connection.
@@ -29,12 +30,23 @@ public final class SpanSinks {
     private final List<Integer> ports;
 
     public SpanSinks(Vertx vertx, int directors) {
+        this(vertx, directors, Duration.ZERO);
+    }
+
+    /// @param delay how long each export waits before it is counted and answered
+    public SpanSinks(Vertx vertx, int directors, Duration delay) {
         var options = new HttpServerOptions()
                 .setMaxChunkSize(CHUNK_BYTES)
                 .setInitialSettings(new Http2Settings().setInitialWindowSize(WINDOW_BYTES))
                 .setHttp2ConnectionWindowSize(WINDOW_BYTES);
         ports = Stream.generate(() -> vertx.createHttpServer(options)
-                        .requestHandler(request -> request.bodyHandler(body -> onExport(request, body)))
+                        .requestHandler(request -> request.bodyHandler(body -> {
+                            if (delay.isZero()) {
+                                onExport(request, body);
+                            } else {
+                                vertx.setTimer(delay.toMillis(), _ -> onExport(request, body));
+                            }
+                        }))
                         .listen(0, "127.0.0.1")
                         .await()
                         .actualPort())

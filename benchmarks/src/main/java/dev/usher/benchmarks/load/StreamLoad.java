@@ -25,11 +25,18 @@ public final class StreamLoad {
 
     private final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_MESSAGES * (MESSAGE_BYTES_MAX + 4));
 
+    private final int connectionCount;
+
     private interface Writes {
         long writeTo(List<SocketChannel> connections) throws IOException;
     }
 
     public StreamLoad(boolean octetCounted) {
+        this(octetCounted, CONNECTIONS);
+    }
+
+    public StreamLoad(boolean octetCounted, int connectionCount) {
+        this.connectionCount = connectionCount;
         var random = new Random(1);
         for (var index = 0; index < BLOCK_MESSAGES; index++) {
             var length = random.nextInt(MESSAGE_BYTES_MIN, MESSAGE_BYTES_MAX);
@@ -63,7 +70,7 @@ public final class StreamLoad {
             long blocks = Pace.run(
                     bytesPerSecond / block.limit(),
                     duration,
-                    sequence -> writeBlock(connections.get(sequence % CONNECTIONS)));
+                    sequence -> writeBlock(connections.get(sequence % connectionCount)));
             return blocks * block.limit();
         });
     }
@@ -74,10 +81,10 @@ public final class StreamLoad {
         }
     }
 
-    private static long withConnections(int port, Writes writes) throws IOException {
+    private long withConnections(int port, Writes writes) throws IOException {
         var connections = new ArrayList<SocketChannel>();
         try {
-            while (connections.size() < CONNECTIONS) {
+            while (connections.size() < connectionCount) {
                 connections.add(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
             }
             return writes.writeTo(connections);

@@ -61,6 +61,13 @@ class ScenariosIT {
     }
 
     @Test
+    void syslogOtlpDeliversEveryMessageInBothRows() throws IOException, InterruptedException {
+        SyslogOtlp.run(options(SHORTEST));
+
+        assertThat(Files.readString(out.resolve("syslog-otlp.md"))).contains("near Director |", "256 MiB |");
+    }
+
+    @Test
     void tracesDeliversEverySpanInEveryRow() throws IOException, InterruptedException, DataFormatException {
         Traces.run(options(SHORTEST), new Traces.Rates(20, 50));
 
