@@ -1,0 +1,62 @@
+package dev.usher.gateway.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Eventually;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.testkit.GatewayProcess;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("soak")
+@Tag("control")
+class UpkeepIT {
+    @Test
+    void aGatewayWithoutAStoreTellsOfATokenInUseAndARejectedReload(@TempDir Path folder) throws IOException {
+        var ports = new LocalPorts();
+        int port = ports.findFree();
+        var yaml = """
+                listeners: [{name: agents, address: '127.0.0.1:%d', target: {cluster: main}}]
+                clusters:
+                  - name: main
+                    directors: ['127.0.0.1:%d']
+                    access: {tokens: {enabled: true, list: [{name: fleet, digest: '%s', expires: '%s'}]}}
+                """;
+        var expiry = Instant.ofEpochMilli(Ticker.system().epochMillis()).plus(Duration.ofHours(5));
+        try (var director = StubDirector.answering("a");
+                var gateway = GatewayProcess.start(
+                        folder,
+                        ports,
+                        "{ready_delay: 0s}",
+                        yaml.formatted(port, director.port(), TestGatewayOptions.digest("good"), expiry))) {
+            var api = gateway.awaitReady().adminApi();
+            try (var agent = RawClient.connect(port)) {
+                agent.send("GET / HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer good\r\n\r\n")
+                        .reply();
+            }
+            Files.writeString(folder.resolve("gateway.yaml"), "bogus: 1\n", StandardOpenOption.APPEND);
+
+            for (var code : List.of("token_expiring", "reload_rejected")) {
+                Eventually.holds(
+                        code,
+                        Duration.ofMinutes(1),
+                        () -> api.get("/api/v1/overview").body().contains(code));
+            }
+            var tokens = api.get("/api/v1/clusters/main/tokens").json().getJsonArray("items");
+            assertThat(tokens.getJsonObject(0).getInstant("last_used_at")).isBefore(expiry);
+            assertThat(gateway.runCommand("status")).isZero();
+        }
+    }
+}
