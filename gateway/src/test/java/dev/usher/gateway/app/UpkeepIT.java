@@ -27,20 +27,10 @@ class UpkeepIT {
     void aGatewayWithoutAStoreTellsOfATokenInUseAndARejectedReload(@TempDir Path folder) throws IOException {
         var ports = new LocalPorts();
         int port = ports.findFree();
-        var yaml = """
-                listeners: [{name: agents, address: '127.0.0.1:%d', target: {cluster: main}}]
-                clusters:
-                  - name: main
-                    directors: ['127.0.0.1:%d']
-                    access: {tokens: {enabled: true, list: [{name: fleet, digest: '%s', expires: '%s'}]}}
-                """;
         var expiry = Instant.ofEpochMilli(Ticker.system().epochMillis()).plus(Duration.ofHours(5));
         try (var director = StubDirector.answering("a");
                 var gateway = GatewayProcess.start(
-                        folder,
-                        ports,
-                        "{ready_delay: 0s}",
-                        yaml.formatted(port, director.port(), TestGatewayOptions.digest("good"), expiry))) {
+                        folder, ports, "{ready_delay: 0s}", configuration(port, director.port(), expiry))) {
             var api = gateway.awaitReady().adminApi();
             try (var agent = RawClient.connect(port)) {
                 agent.send("GET / HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer good\r\n\r\n")
@@ -58,5 +48,15 @@ class UpkeepIT {
             assertThat(tokens.getJsonObject(0).getInstant("last_used_at")).isBefore(expiry);
             assertThat(gateway.runCommand("status")).isZero();
         }
+    }
+
+    private static String configuration(int port, int directorPort, Instant expiry) {
+        return """
+                listeners: [{name: agents, address: '127.0.0.1:%d', target: {cluster: main}}]
+                clusters:
+                  - name: main
+                    directors: ['127.0.0.1:%d']
+                    access: {tokens: {enabled: true, list: [{name: fleet, digest: '%s', expires: '%s'}]}}
+                """.formatted(port, directorPort, TestGatewayOptions.digest("good"), expiry);
     }
 }
