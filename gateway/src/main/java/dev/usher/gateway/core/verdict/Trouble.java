@@ -33,6 +33,12 @@ public record Trouble(
     /// The cause `overloaded` at a time when the gateway was short of memory.
     static final String NO_MEMORY = "no_memory";
 
+    /// [#ABANDONED] while the sender was still sending, and the Director was reading.
+    public static final String UPLOAD_CUT = "upload_cut";
+
+    /// [#GIVEN_UP] by a spool that could not write or read them.
+    public static final String DISK_FAILED = "disk_failed";
+
     /// The status of a Director's response follows, as a number or by its name in gRPC.
     public static final String STATUS = "status_";
 
@@ -95,7 +101,12 @@ public record Trouble(
 
     /// The code that senders, logs and metrics have for it.
     String publicCode() {
-        return code.equals(NO_MEMORY) ? RejectionCause.OVERLOADED.code() : code;
+        return switch (code) {
+            case NO_MEMORY -> RejectionCause.OVERLOADED.code();
+            case UPLOAD_CUT -> ABANDONED;
+            case DISK_FAILED -> GIVEN_UP;
+            default -> code;
+        };
     }
 
     public Trouble at(@Nullable ClusterName other) {

@@ -42,7 +42,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
         var minute = ListenerFigures.flowOf(listener.steps());
 
         if (!trouble.lost() && TroubleWords.of(trouble).nature() == Nature.PLANNED
-                || trouble.code().equals(Trouble.ABANDONED)
+                || trouble.publicCode().equals(Trouble.ABANDONED)
                         && inMinute(trouble).all()
                                 < ABANDONED_SHARE_MIN * minute.in().count()) {
             return false;
@@ -136,7 +136,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
             case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");
             case Trouble.SPANS_REJECTED -> List.of("losing spans of", "lost spans of");
             case Trouble.NOT_SPLIT -> List.of("not splitting", "did not split");
-            case Trouble.ABANDONED -> List.of("not answering", "did not answer");
+            case Trouble.ABANDONED, Trouble.UPLOAD_CUT -> List.of("not answering", "did not answer");
             default -> trouble.lost() ? List.of("losing", "lost") : List.of("refusing", "refused");
         };
     }

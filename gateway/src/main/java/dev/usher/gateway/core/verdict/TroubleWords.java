@@ -56,7 +56,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         words.template,
                         trouble.lost()
                                 ? "They accept other messages. Check these at their sender, or the Directors' limits."
-                                : "The messages are kept. Check the service's path and headers, and the Directors' limits.")
+                                : "The messages are kept. Check the service's path and headers,"
+                                        + " and the Directors' limits.")
                 : words;
     }
 
@@ -104,6 +105,16 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.PARTIAL,
                         "the copy_to of %s {does not|did not} keep up",
                         "Check its Directors. The first target is not affected.");
+            case Trouble.UPLOAD_CUT ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "senders to %s {break|broke} off their uploads",
+                        "Check the senders and their network.");
+            case Trouble.DISK_FAILED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "the spool of %s {cannot|could not} write or read messages",
+                        "Check its disk; the gateway's log names the files.");
             case Trouble.ABANDONED ->
                 new TroubleWords(
                         Nature.TEMPORARY,

@@ -36,6 +36,8 @@ public interface CountedRequest {
 
     boolean announcesData();
 
+    boolean isUploadCut();
+
     @Nullable
     RejectionCause cause();
 

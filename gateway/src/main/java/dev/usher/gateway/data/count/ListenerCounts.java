@@ -114,7 +114,7 @@ public final class ListenerCounts {
     ///
     /// @param abandoned messages that it took, and could not write before the stop
     public synchronized void onSpoolChanged(long adopted, long written, long replayed, long damaged, long abandoned) {
-        var trouble = new Trouble(true, Trouble.GIVEN_UP, TrafficUnit.MESSAGES, null);
+        var trouble = new Trouble(true, Trouble.DISK_FAILED, TrafficUnit.MESSAGES, null);
         totals.add(Count.ADOPTED, adopted);
         totals.add(Count.SPOOLED, written);
         totals.add(Count.REPLAYED, replayed);

@@ -83,7 +83,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
                 bytes,
                 !stray && meters.counts.senders.onSeen(request.source()));
         var director = request.director();
-        if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY) {
+        if (director != null && request.outcome() != ExchangeOutcome.ENDED_BY_GATEWAY && !request.isUploadCut()) {
             tally.blame(trouble, director.name(), request.quote());
         }
     }
@@ -95,7 +95,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
         }
         var grpc = GrpcStatus.of(Objects.requireNonNullElse(request.grpcStatus(), 0));
         return switch (request.outcome()) {
-            case ABANDONED -> Trouble.ABANDONED;
+            case ABANDONED -> request.isUploadCut() ? Trouble.UPLOAD_CUT : Trouble.ABANDONED;
             case PARTLY_REJECTED -> Trouble.SPANS_REJECTED;
             default -> Trouble.STATUS + (grpc == GrpcStatus.OK ? request.status() : grpc);
         };

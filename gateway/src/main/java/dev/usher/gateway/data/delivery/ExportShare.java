@@ -13,7 +13,7 @@ final class ExportShare implements Transfer {
     private static final long PROMPT_NANOS = Duration.ofSeconds(1).toNanos();
 
     final MessageQueue queue;
-    final UpstreamCallbacks callbacks;
+    final QueueCallbacks callbacks;
 
     /// How many of its batches are neither accepted nor given up.
     int openBatches;
@@ -27,12 +27,13 @@ final class ExportShare implements Transfer {
     private String reason = "";
     private boolean left;
 
-    ExportShare(EndpointHealth endpoint, MessageQueue queue, UpstreamCallbacks callbacks, Runnable wake) {
+    ExportShare(
+            EndpointHealth endpoint, MessageQueue queue, ExportLanes lanes, QueueCallbacks callbacks, Runnable wake) {
         this.queue = queue;
         this.callbacks = callbacks;
         this.wake = wake;
         this.key = new ExportLanes.Key(endpoint, queue.accounting.listener(), queue.accounting.replays());
-        this.lanes = callbacks.exporter().lanes();
+        this.lanes = lanes;
         this.begunNanos = callbacks.nowNanos();
     }
 

@@ -33,7 +33,7 @@ final class LogExport {
 
     private final EndpointHealth endpoint;
     private final ExportStanding standing;
-    private final UpstreamCallbacks callbacks;
+    private final QueueCallbacks callbacks;
     private final DirectorSelector directors;
     private final Consumer<LogExport> onEnded;
     private final ExportSearch search;
@@ -58,7 +58,7 @@ final class LogExport {
             @Nullable IpAddress onlySource,
             boolean witnessed) {}
 
-    LogExport(EndpointHealth endpoint, UpstreamCallbacks callbacks, Consumer<LogExport> onEnded) {
+    LogExport(EndpointHealth endpoint, QueueCallbacks callbacks, Consumer<LogExport> onEnded) {
         this.endpoint = endpoint;
         this.standing = endpoint.exports;
         this.callbacks = callbacks;

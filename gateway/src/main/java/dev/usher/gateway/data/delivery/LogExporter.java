@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What `director_protocol: otlp_http` needs of the gateway for one listener. *Confined to one event loop.*
 public interface LogExporter {
-    /// Those of the event loop.
-    ExportLanes lanes();
 
     /// Those of the process.
     ArrivalStamps stamps();

@@ -27,7 +27,7 @@ public final class MessageQueue {
     /// Null unless the messages go by OTLP, where a [LogExport] says when they are counted.
     private final @Nullable ArrivalStamps stamps;
 
-    private final UpstreamCallbacks callbacks;
+    private final QueueCallbacks callbacks;
 
     private final BatchOrigins origins;
     private final @Nullable IpAddress source;
@@ -130,7 +130,7 @@ public final class MessageQueue {
         }
     }
 
-    MessageQueue(UpstreamCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, boolean exports) {
+    MessageQueue(QueueCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, boolean exports) {
         this.stamps = exports ? callbacks.exporter().stamps() : null;
         this.callbacks = callbacks;
         this.accounting = accounting;
@@ -380,7 +380,12 @@ public final class MessageQueue {
     /// Lets `batches` wait again, before the messages that are waiting already.
     void resend(Batches batches) {
         long waitingNanos = waiting.size > 0 ? next().waitingNanos : callbacks.nowNanos();
-        batches.list.forEach(batch -> batch.waitingNanos = waitingNanos);
+        // A batch that was refused has been in memory alone all the time.
+        for (var batch : batches.list.reversed()) {
+            boolean refused = !batch.reached || batch.repeatCounted;
+            waitingNanos = refused && batch.waitingNanos - waitingNanos < 0 ? batch.waitingNanos : waitingNanos;
+            batch.waitingNanos = waitingNanos;
+        }
         batches.prependTo(waiting);
         accounting.onPossiblyLost(batches.released, source);
         callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");

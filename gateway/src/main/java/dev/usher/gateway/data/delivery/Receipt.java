@@ -121,7 +121,7 @@ public sealed interface Receipt {
                 MessageQueue queue,
                 UpstreamCallbacks callbacks,
                 Runnable wake) {
-            return new ExportShare(endpoint, queue, callbacks, wake);
+            return new ExportShare(endpoint, queue, callbacks.exportLanes(), callbacks, wake);
         }
 
         @Override

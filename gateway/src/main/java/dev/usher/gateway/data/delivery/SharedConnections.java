@@ -111,9 +111,8 @@ public final class SharedConnections {
         var queue = lane.backlog.queue;
         try {
             // The messages of a batch for OTLP share their time, so later rounds cannot fill it.
-            int laterBytes = settings.exportsOtlp()
-                    ? lane.roundBytes - length - origins.noteBytes()
-                    : (int) (queue.newBytes() / 4);
+            int laterBytes =
+                    (int) Math.min(queue.newBytes() / 4, settings.exportsOtlp() ? lane.roundBytes : Long.MAX_VALUE);
             writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, laterBytes));
             return true;
         } catch (OutOfMemoryError error) {

@@ -1,26 +1,11 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.EndpointHealth;
-import io.netty.buffer.ByteBufAllocator;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// What is needed of the gateway to send the data of one Device to Directors. *Confined to one event loop.*
-public interface UpstreamCallbacks {
-    long nowNanos();
-
-    long epochMillis();
-
-    Timers timers();
-
-    Executor eventLoop();
-
-    ByteBufAllocator allocator();
-
-    DirectorSelector directors();
+public interface UpstreamCallbacks extends QueueCallbacks {
 
     /// Counts up within the event loop, so that relays can spread their periodic work.
     long nextScheduleNumber();
@@ -32,7 +17,8 @@ public interface UpstreamCallbacks {
 
     DirectorConnections connections();
 
-    LogExporter exporter();
+    /// Those of the event loop.
+    ExportLanes exportLanes();
 
     /// False if a connection has to show the Device's address.
     boolean mayShareConnections();
@@ -62,12 +48,6 @@ public interface UpstreamCallbacks {
     /// @param source null for the Device of these callbacks
     void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets);
 
-    /// Logs that `count` messages, if any, may have reached no Director.
-    void onMessagesLost(long count, String reason);
-
-    /// Adds to the bytes that the gateway holds in buffers.
-    void addBufferedBytes(long change);
-
     /// Whether so much is held in buffers that each connection should hold little.
     boolean isMemoryShort();
 
@@ -76,9 +56,4 @@ public interface UpstreamCallbacks {
 
     /// Whether so much is held that a little more would have the connections and requests of others rejected.
     boolean isMemoryExhausted();
-
-    /// Logs an error of the gateway itself.
-    ///
-    /// @return the cause with which the connection ends
-    RejectionCause onInternalError(Throwable error);
 }

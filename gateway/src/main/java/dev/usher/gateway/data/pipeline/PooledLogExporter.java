@@ -6,7 +6,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.delivery.ArrivalStamps;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.loop.AdmittedConnection;
@@ -27,11 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// Sends the exports of a syslog listener through the connection pools of HTTP. *Confined to one event loop.*
 record PooledLogExporter(ListenerContext listener, EventLoopState state) implements LogExporter {
     private static final IpAddress NOBODY = IpAddress.v4(0);
-
-    @Override
-    public ExportLanes lanes() {
-        return state.exportLanes;
-    }
 
     @Override
     public ArrivalStamps stamps() {

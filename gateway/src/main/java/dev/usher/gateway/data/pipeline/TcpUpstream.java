@@ -12,6 +12,7 @@ import dev.usher.gateway.core.verdict.SuspectMessages;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.EmptyConnections;
+import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
@@ -143,6 +144,11 @@ class TcpUpstream implements UpstreamCallbacks {
     @Override
     public DirectorConnections connections() {
         return state.directorConnections;
+    }
+
+    @Override
+    public ExportLanes exportLanes() {
+        return state.exportLanes;
     }
 
     @Override

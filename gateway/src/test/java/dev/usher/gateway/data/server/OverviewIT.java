@@ -195,6 +195,29 @@ class OverviewIT {
         }
     }
 
+    @Test
+    void aCutOffUploadIsNotBlamedOnItsDirector() throws IOException {
+        try (var gateway = TestGatewayOptions.with(director)
+                .token("good", "good", Long.MAX_VALUE)
+                .start()) {
+            try (var agent = Sockets.connect(gateway.port())) {
+                Sockets.write(
+                        agent,
+                        "POST / HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer good\r\nContent-Length: 9\r\n\r\ndata");
+                ConnectionFaults.await(
+                        "the head arrives", () -> !director.received().isEmpty());
+            }
+            gateway.logEntry(0);
+            measure(gateway);
+
+            assertThat(gateway.dataPlane().overview().findings())
+                    .filteredOn(each -> "abandoned".equals(each.subject().code()))
+                    .singleElement()
+                    .matches(each ->
+                            each.subject().director() == null && each.text().contains("their uploads"));
+        }
+    }
+
     private static void awaitFinding(TestGateway gateway, String part) {
         ConnectionFaults.await(part, () -> measure(gateway).stream().anyMatch(text -> text.contains(part)));
     }

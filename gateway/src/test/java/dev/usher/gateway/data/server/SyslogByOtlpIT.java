@@ -55,8 +55,8 @@ class SyslogByOtlpIT {
         var cluster =
                 "[{name: eu-west, type: pool, directors: [{name: a, address: 127.0.0.1, services: {http: %d}}], services: {http: {path_prefix: /otlp, compression: gzip, host: logs.example, headers: {set: {X-Scope-OrgID: blue}}}}}]";
         try (var gateway = TestGatewayOptions.with()
-                .clusters(cluster.formatted(store.port()))
                 .listener(TCP + OTLP)
+                .clusters(cluster.formatted(store.port()))
                 .start()) {
             var sent = send(gateway, 10_000);
             awaitSettled(gateway, 10_000);

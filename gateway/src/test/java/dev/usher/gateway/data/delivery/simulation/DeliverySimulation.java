@@ -36,6 +36,7 @@ public final class DeliverySimulation {
     private long held;
     private boolean syncsWereMissed;
     private boolean diskHasFailed;
+    private int timesOfRejection;
 
     private enum Fault {
         DIRECTOR,
@@ -216,6 +217,10 @@ public final class DeliverySimulation {
     private void answerWrongly(List<SimulatedCollector> directors) {
         int status = any(308, 400, 401, 404, 413, 415, 429, 500, 502, 503);
         world.note("answers " + status, directors);
+        if ((status == 400 || status == 500) && ++timesOfRejection > 1) {
+            // A Director that rejects, accepts and rejects again cannot be told from a bad message.
+            audit.allowCountedLosses();
+        }
         if (status == 500 || status == 502) {
             audit.allowResends();
         }
@@ -223,9 +228,6 @@ public final class DeliverySimulation {
         later(() -> {
             world.note("answers 200", directors);
             directors.forEach(each -> each.status = 200);
-            if (status == 400 || status == 500) {
-                audit.allowOvertaking(each -> each.offered, GuaranteeException.SUSPECT_MESSAGES);
-            }
         });
     }
 

@@ -24,6 +24,8 @@ class ExportSearchTest {
             var gateway = start(seed, transport, spoolBytes);
             var world = gateway.world;
             world.statusOfInvalid = status;
+            // Behind many bad messages, a later one has to show that the Director accepts any.
+            boolean manyInARow = seed % 2 == 0;
             if (status == 500) {
                 world.audit.allowResends();
             }
@@ -31,11 +33,12 @@ class ExportSearchTest {
             for (int i = 0; i < 60; i++) {
                 int first = world.audit.received();
                 gateway.receive(i % SimulatedWorld.DEVICES, 1 + world.random.nextInt(20));
-                int percent = i >= 15 ? 0 : i == 4 ? 100 : 3;
+                int percent = i >= 15 ? 0 : i == 4 && manyInARow ? 100 : 3;
                 world.audit.messages().stream()
                         .skip(first)
                         .forEach(each -> each.invalid = world.random.nextInt(100) < percent);
-                world.audit.allowOvertaking(each -> each.invalid || status == 500, GuaranteeException.SUSPECT_MESSAGES);
+                world.audit.allowOvertaking(
+                        each -> each.invalid || status == 500 || manyInARow, GuaranteeException.SUSPECT_MESSAGES);
                 world.time.pass(i < 15 ? world.random.nextInt(300) : 2000);
             }
 
@@ -62,7 +65,7 @@ class ExportSearchTest {
         for (int i = 0; i < 100; i++) {
             world.directors.getFirst().status = i < 10 || i > 70 ? 200 : status;
             gateway.receive(i % SimulatedWorld.DEVICES, 5);
-            world.audit.allowOvertaking(each -> status == 400, GuaranteeException.SUSPECT_MESSAGES);
+
             world.time.pass(1000);
         }
 

@@ -5,7 +5,6 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.ArrivalStamps;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBuf;
@@ -19,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes exports to simulated Directors, which read them with the official classes.
 record SimulatedExporter(SimulatedProcess process) implements LogExporter {
-    @Override
-    public ExportLanes lanes() {
-        return process.exportLanes;
-    }
 
     @Override
     public ArrivalStamps stamps() {
@@ -104,6 +99,10 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
                 return;
             }
             int status = health.director.statusFor(messages);
+            if (health.director.status == 400 || health.director.status == 500) {
+                // The Director may recover in the middle of a search.
+                world.audit.allowOvertaking(messages::contains, GuaranteeException.SUSPECT_MESSAGES);
+            }
             // Only these can leave the messages at the Director.
             if (status == 200 || status == 500 || status == 502) {
                 messages.forEach(world.audit::onSent);

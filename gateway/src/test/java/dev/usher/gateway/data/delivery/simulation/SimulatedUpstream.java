@@ -7,6 +7,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorConnections;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.EmptyConnections;
+import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
@@ -88,6 +89,11 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     @Override
     public DirectorConnections connections() {
         return process.connections;
+    }
+
+    @Override
+    public ExportLanes exportLanes() {
+        return process.exportLanes;
     }
 
     @Override

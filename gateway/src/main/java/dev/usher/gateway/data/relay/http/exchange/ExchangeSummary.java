@@ -98,6 +98,9 @@ public final class ExchangeSummary implements CountedRequest {
     @Nullable
     String grpcErrorFields;
 
+    /// Whether the sender left before the end of its request, which the Director was reading.
+    boolean uploadCut;
+
     private @Nullable String quote;
     private @Nullable SpanCounts spans;
     private int retries;
@@ -175,6 +178,11 @@ public final class ExchangeSummary implements CountedRequest {
     @Override
     public boolean announcesData() {
         return announcesData;
+    }
+
+    @Override
+    public boolean isUploadCut() {
+        return uploadCut && status == 0;
     }
 
     public boolean isGrpc() {

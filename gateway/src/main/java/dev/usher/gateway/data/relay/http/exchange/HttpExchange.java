@@ -399,6 +399,7 @@ public final class HttpExchange extends RelayedExchange {
     public void onClientDisconnect() {
         if (state != State.ENDED) {
             summary.detail = "client disconnected";
+            summary.uploadCut = !request.complete() && director != null && director.pendingBytes() == 0;
             finish(reportIfClientWaitedInVain(), false);
         }
     }

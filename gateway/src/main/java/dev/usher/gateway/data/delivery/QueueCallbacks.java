@@ -1,0 +1,34 @@
+package dev.usher.gateway.data.delivery;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.concurrent.Executor;
+
+/// What a [MessageQueue] and its exports need of the gateway. *Confined to one event loop.*
+public interface QueueCallbacks {
+    long nowNanos();
+
+    long epochMillis();
+
+    Timers timers();
+
+    Executor eventLoop();
+
+    ByteBufAllocator allocator();
+
+    DirectorSelector directors();
+
+    LogExporter exporter();
+
+    /// Logs that `count` messages, if any, may have reached no Director.
+    void onMessagesLost(long count, String reason);
+
+    /// Adds to the bytes that the gateway holds in buffers.
+    void addBufferedBytes(long change);
+
+    /// Logs an error of the gateway itself.
+    ///
+    /// @return the cause with which the connection ends
+    RejectionCause onInternalError(Throwable error);
+}
