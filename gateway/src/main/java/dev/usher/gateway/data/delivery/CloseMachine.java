@@ -139,8 +139,9 @@ final class CloseMachine {
         if (concurrency == Concurrency.SERIAL) {
             return true;
         }
+        boolean urgent = connection.full() && !(isSmall(connection) && signs.has(Sign.GIVING_UP));
         return hasReachedCollector(connection)
-                && (connection.full() || !mayRejectMessage(connection, now) && !mayStillGiveUp(connection, now));
+                && (urgent || !mayRejectMessage(connection, now) && !mayStillGiveUp(connection, now));
     }
 
     /// syslog-ng rejects the connections beyond its limit in order, also those that have waited during a pause, and

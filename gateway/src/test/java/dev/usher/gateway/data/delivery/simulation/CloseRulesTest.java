@@ -100,6 +100,22 @@ class CloseRulesTest {
         assertThat(endpoint.connect().askWithin(3_100)).isFalse();
     }
 
+    /// What is sent again fills its small window at once, and must not meet the same doubt for ever.
+    @Test
+    void aSlowCollectorThatWasDoubtedConfirmsTheNextAttempt() {
+        endpoint.pass(5_000);
+        var first = asked();
+        endpoint.pass(2_000);
+        assertThat(first.close()).isEqualTo(Ruling.DOUBTED);
+
+        var again = endpoint.connect();
+        again.full = true;
+        assertThat(again.askWithin(4_000)).isTrue();
+        endpoint.pass(2_000);
+
+        assertThat(again.close()).isEqualTo(Ruling.CONFIRMED);
+    }
+
     @Test
     void aPauseOfTwoSecondsCastsNoDoubt() {
         endpoint.pass(5_000);

@@ -50,10 +50,11 @@ final class ScriptedEndpoint implements EmptyConnections.Environment {
         private final long openedNanos = nowNanos();
         private @Nullable Long askedNanos;
         boolean risky;
+        boolean full;
 
         private CloseJudge.Connection facts() {
             return new CloseJudge.Connection(
-                    openedNanos, openedNanos, openedNanos, 100, false, risky ? openedNanos : null, askedNanos, true);
+                    openedNanos, openedNanos, openedNanos, 100, full, risky ? openedNanos : null, askedNanos, true);
         }
 
         /// Ends its output as soon as the judge agrees, and returns whether that was within `millis`.
