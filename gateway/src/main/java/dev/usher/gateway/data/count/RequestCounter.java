@@ -13,7 +13,7 @@ import java.util.Objects;
 /// of its cluster, the causes of the step, and the sender. *Confined to one event loop.*
 public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
     /// A request that has no answer after this time, and one step later, is held up.
-    private static final long LATE_NANOS = Duration.ofSeconds(3).toNanos();
+    static final long LATE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /// Counts what an open exchange has brought by the end of a step.
     ///

@@ -74,7 +74,7 @@ public final class Totals {
                     inSpool(),
                     neverSent + doubted,
                     of(Count.ADOPTED),
-                    doubted);
+                    Math.min(doubted, of(Count.POSSIBLY_LOST)));
         }
 
         TrafficLedger ledger(long longestWaitMillis) {

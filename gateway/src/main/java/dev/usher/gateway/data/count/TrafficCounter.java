@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
@@ -123,6 +124,13 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
     /// The messages of an export will be sent again.
     public void onExportRefused(Answered cause) {
         listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1);
+    }
+
+    /// An export has had no answer for `nanos`.
+    public void onAwaitingAnswer(DirectorRuntimeState director, long nanos) {
+        if (nanos >= RequestCounter.LATE_NANOS && !listener.isOfCopy()) {
+            tally().obstacle = new ListenerFigures.Obstacle(director.name(), false);
+        }
     }
 
     public void onTruncated(IpAddress sender) {

@@ -77,7 +77,11 @@ final class ExportShare implements Transfer {
     }
 
     @Override
-    public void check(long nowNanos) {}
+    public void check(long nowNanos) {
+        if (isOpen()) {
+            queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos());
+        }
+    }
 
     @Override
     public void endIfUnanswered(boolean urgent) {}

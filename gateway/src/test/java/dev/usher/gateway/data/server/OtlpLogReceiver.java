@@ -30,6 +30,7 @@ final class OtlpLogReceiver implements AutoCloseable {
     volatile ToIntFunction<List<String>> status = _ -> 200;
 
     volatile int rejectedRecords;
+    volatile boolean asksToLogIn;
 
     private final HttpServer server;
 
@@ -43,6 +44,13 @@ final class OtlpLogReceiver implements AutoCloseable {
             var records = read(
                     exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body);
             int code = status.applyAsInt(records.stream().map(Stored::text).toList());
+            if (asksToLogIn) {
+                exchange.getResponseHeaders().add("content-type", "text/html; charset=utf-8");
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("<p>Log in".getBytes(UTF_8));
+                exchange.close();
+                return;
+            }
             stored.addAll(code == 200 ? records : List.of());
             var success = ExportLogsServiceResponse.newBuilder()
                     .setPartialSuccess(ExportLogsPartialSuccess.newBuilder()

@@ -53,11 +53,10 @@ class SyslogByOtlpIT {
     @Test
     void aRequestHasThePrefixHeadersAndCompressionOfItsService() throws IOException {
         var cluster =
-                "[{name: eu-west, type: pool, directors: [{name: a, address: 127.0.0.1, services: {http: %d}}], services: {http: {path_prefix: /otlp, compression: gzip, host: logs.example, headers: {set: {X-Scope-OrgID: blue}}}}}]";
-        try (var gateway = TestGatewayOptions.with()
-                .listener(TCP + OTLP)
-                .clusters(cluster.formatted(store.port()))
-                .start()) {
+                "[{name: eu-west, type: pool, directors: [{name: a, address: 127.0.0.1, services: {http: %d}}], services: {http: {path_prefix: /otlp, compression: gzip, host: logs.example, headers: {set: {X-Scope-OrgID: blue}}}}}]"
+                        .formatted(store.port());
+        try (var gateway =
+                TestGatewayOptions.with().listener(TCP + OTLP).clusters(cluster).start()) {
             var sent = send(gateway, 10_000);
             awaitSettled(gateway, 10_000);
 
@@ -82,6 +81,20 @@ class SyslogByOtlpIT {
 
             assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
             assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED) > 0).isEqualTo(status == 502);
+        }
+    }
+
+    @Test
+    void aWebPageIsNoAcknowledgement() throws IOException {
+        store.asksToLogIn = true;
+        try (var gateway = options(TCP + OTLP).start()) {
+            var sent = send(gateway, 3);
+            awaitQuote(gateway, "status_200", "<p>Log in");
+
+            store.asksToLogIn = false;
+            awaitSettled(gateway, 3);
+
+            assertThat(store.texts()).isEqualTo(sent);
         }
     }
 

@@ -52,6 +52,7 @@ class ExportSearchTest {
                     .isEqualTo(world.audit.messages().stream()
                             .filter(each -> each.invalid)
                             .count());
+            assertThat(ledger.possiblyLost()).isEqualTo(gateway.counters.total(Count.POSSIBLY_LOST));
             assertThat(ledger.waiting() + ledger.spooled()).isZero();
         }
     }
@@ -71,6 +72,17 @@ class ExportSearchTest {
 
         assertThat(world.audit.messages()).allMatch(each -> each.read && each.sends == 1);
         assertThat(Count.OF_MESSAGES).map(gateway.counters::total).containsExactly(500L, 500L, 0L, 0L, 0L, 0L);
+    }
+
+    @Test
+    void aDirectorThatDoesNotAnswerIsNamed() {
+        var gateway = start(1, SimulatedSetup.Transport.TCP, SimulatedSetup.AMPLE_BYTES);
+        gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
+
+        gateway.receive(0, 1);
+        gateway.world.time.pass(4_000);
+
+        assertThat(gateway.routes.tallies.of(gateway.counters).obstacle).isNotNull();
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,7 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
     /// No Device can cause these answers, so they count towards an ejection.
     @Override
     public @Nullable String failureOfDirector(@Nullable String usual) {
-        return switch (exchange().summary().outcome()) {
+        return switch (outcome()) {
             case REDIRECTED, REJECTED, UNSUPPORTED ->
                 "answered " + exchange().summary().status();
             default -> usual;
@@ -109,7 +110,7 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
         takeBody().release();
         var cause = summary.cause();
         var result = cause == null && answerHead != null
-                ? read(answerHead, summary.outcome())
+                ? read(answerHead, outcome())
                 : new LogExporter.Answer(
                         summary.outcome(),
                         Objects.requireNonNullElse(cause, RejectionCause.DIRECTOR_RESET)
@@ -122,6 +123,15 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
                 done.accept(result);
             }
         });
+    }
+
+    /// A login page, or a store's console at a wrong path, answers 200 and takes nothing.
+    private ExchangeOutcome outcome() {
+        var outcome = exchange().summary().outcome();
+        boolean webPage = answerHead != null
+                && answerHead.valueOf("content-type").toLowerCase(Locale.ROOT).startsWith("text/html")
+                && answer.bytesBefore((byte) '<') >= 0;
+        return outcome == ExchangeOutcome.ACCEPTED && webPage ? ExchangeOutcome.REJECTED : outcome;
     }
 
     private LogExporter.Answer read(HttpHead head, ExchangeOutcome outcome) {
