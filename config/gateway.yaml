@@ -56,6 +56,8 @@ gateway:
 admin:
   # An address other than loopback needs tls. Default: 127.0.0.1:8480.
   address: 127.0.0.1:8480
+  # Whether users with TRAFFIC_TAP may read live traffic (usher tap). Default: true.
+  taps: true
   # With it, HTTP/2 is offered beside HTTP/1.1. Default: none.
   tls:
     # The certificate and its chain: PEM in any order, or PKCS #12. Required.

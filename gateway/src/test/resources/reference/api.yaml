@@ -34,6 +34,9 @@ errors:
   conflict: The request conflicts with the current state in several ways, which `errors` lists.
   csrf: A change within a login session lacks the session's `X-CSRF-Token`, or comes from another origin.
   declared_in_yaml: The object is declared in the configuration file, and has to be changed there.
+  tap_not_found: This session has no such tap at the gateway that answered.
+  taps_disabled: "`admin.taps` is `false`."
+  too_many_taps: Four taps run at this gateway.
   device_not_found: No Device has the name in the path.
   devices_assigned: Devices are still assigned to the Director or the cluster.
   director_configured: A Director for the new cluster is already configured.

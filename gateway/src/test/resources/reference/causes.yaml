@@ -40,9 +40,11 @@ never with:
   plain_http_on_tls: gRPC, WebSocket, TCP, UDP
   rate_limited: WebSocket
   rebalanced: TCP, UDP
+  relp_on_syslog: HTTP, gRPC, WebSocket, UDP
   slow_client: WebSocket, TCP, UDP
   source_limit: WebSocket
   tls_handshake_failed: gRPC, WebSocket, UDP
+  tls_on_plain_syslog: HTTP, gRPC, WebSocket, UDP
   token_attribute_missing: "TCP, UDP"
   token_expired: UDP
   token_revoked: UDP
@@ -82,6 +84,8 @@ meanings:
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.
   slow_client: The client sent its request body more slowly than `timeouts.body` and `limits.min_body_rate` allow, or left the response unread for longer than `timeouts.read`.
   source_limit: The client's address already has as many connections as `limits.connections_per_source` allows, or as many UDP sessions as `limits.sessions_per_source` allows. Concurrent HTTP/2 requests count like connections.
+  relp_on_syslog: A connection to a syslog listener began with RELP's `open` command.
+  tls_on_plain_syslog: A connection to a syslog listener without TLS began with a TLS handshake.
   tls_handshake_failed: The TLS handshake between the client and the gateway failed or took longer than `timeouts.handshake`.
   token_attribute_missing: "The access token is valid, but lacks an attribute that the service sends as a header or in its `path_prefix`. In a path, the attribute must be one plain segment, and a request without a token is refused too."
   token_expired: The access token is known, but its expiry date has passed.
@@ -124,6 +128,8 @@ remedies:
   shutting_down: Nothing, if the client reconnects to another gateway or to the new process. If requests are cut, raise `gateway.shutdown.drain_timeout`.
   slow_client: Check the client and its link. For links that are slow by nature, lower `limits.min_body_rate`, or raise `timeouts.body` and `timeouts.read`.
   source_limit: If many clients share one address behind NAT, raise the limit. If they come through a proxy, add it to `trusted_proxies` or `proxy_protocol.accept_from`. Otherwise look for a client that leaks connections.
+  relp_on_syslog: Send syslog by TCP, or relay RELP by a `tcp` listener without `framing`.
+  tls_on_plain_syslog: Point the sender at a listener with `tls`, or turn its TLS off.
   tls_handshake_failed: Read `detail` in the access log. Check that the client trusts the listener's certificate, supports its TLS versions and ciphers, and presents a certificate if `tls.client_ca_file` is set.
   token_attribute_missing: "`usher explain --token NAME` names the attribute. Add it in the configuration file, or with `usher edit token NAME --cluster CLUSTER`."
   token_expired: Create a new token with `usher create token`, and give it to the client. `usher_token_not_after_seconds` shows which tokens expire next.

@@ -71,6 +71,9 @@ final class AdminBuilder {
 
         incidents.observe(data.dataPlane().overview());
         context.onStop(incidents::stop);
+        data.meters()
+                .taps
+                .start(context.timers(), () -> context.configuration().admin().taps());
         var events = startEvents(data, control);
         var info = new GatewayInfo(
                 context.configuration().gateway().name(),
@@ -94,6 +97,7 @@ final class AdminBuilder {
                 incidents,
                 data.deviceAccounts()::read,
                 data.dataPlane().explainer(),
+                data.meters().taps,
                 scrape,
                 readiness(data),
                 context.ticker(),

@@ -15,7 +15,7 @@ final class CommandGroups {
     }
 
     private static final List<Job> JOBS = List.of(
-            new Job("See what is happening", "status top console get describe explain"),
+            new Job("See what is happening", "status top tap console get describe explain"),
             new Job("Maintain Directors", "drain undrain pool enable disable rebalance rollout grow wait"),
             new Job("Run", "gateway quickstart sidecar validate reload spool store"),
             new Job("Change stored objects", "create edit delete apply diff export import rotate"),

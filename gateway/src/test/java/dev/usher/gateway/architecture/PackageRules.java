@@ -37,6 +37,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.core.explain",
                     List.of("gateway.core.exchange", "gateway.core.model", "gateway.core.net", "gateway.core.status")),
+            Map.entry("gateway.core.tap", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.core.verdict", List.of("gateway.core")),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
             Map.entry(

@@ -20,6 +20,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.LedgerBalance;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
@@ -200,6 +201,10 @@ public final class TestGateway implements AutoCloseable {
     /// Accepts nothing more, as in a shutdown.
     public void stopListening() {
         listener.stopListening();
+    }
+
+    public Taps taps() {
+        return meters.taps;
     }
 
     public DataPlane dataPlane() {

@@ -3,11 +3,19 @@ package dev.usher.interop.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.testkit.LocalPorts;
+import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.interop.ChildJvm;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +55,54 @@ class ConsoleLinkIT extends BrowserTestCase {
             assertThat(page.locator("main")).containsText("run usher console");
             assertThat(gateway.output()).doesNotContain("WARN", "ERROR", link.replaceFirst(".*=", ""));
         }
+    }
+
+    @Test
+    void theRowOfADeviceOpensATapThatPausesAndFilters(@TempDir Path folder) throws IOException {
+        try (var director = new UdpPeer();
+                var device = new UdpPeer()) {
+            var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), new LocalPorts().findFree());
+            try (var gateway = usher(
+                    folder,
+                    "gateway --admin 127.0.0.1:0 --health-check none --protocol udp --listen 127.0.0.1:%d --to 127.0.0.1:%d"
+                            .formatted(listener.getPort(), director.port()))) {
+                Eventually.holds(
+                        "the gateway has started",
+                        ConsoleApi.TIMEOUT,
+                        () -> gateway.output().contains(" started;"));
+                device.send(listener, "<13>before");
+                var link = link(folder);
+                var page = open(browser().newContext(link.replaceFirst("/login.*", "")), link);
+                assertThat(page.locator("body")).containsText("@local");
+                page.navigate("/devices");
+                page.getByLabel("Tap 127.0.0.1").click();
+                assertTapWorks(page, text -> device.send(listener, text));
+            }
+        }
+    }
+
+    private static void assertTapWorks(Page page, Consumer<String> device) {
+        var events = page.locator(".tap-events pre");
+        assertThat(page.locator("main")).containsText("127.0.0.1 last sent to");
+        List.of("<13>fw: <img src=x>\033[2J", "\0\t", "<13>fw: " + "deny tcp ".repeat(30))
+                .forEach(device);
+        assertThat(events).containsText(new String[] {"deny tcp", "hex: 00 09", "<img src=x>\\u001b[2J"});
+        assertAccessible(page);
+        screenshot(page, "tap");
+
+        page.setViewportSize(390, 800);
+        assertAccessible(page);
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        screenshot(page, "tap-dark-narrow");
+
+        page.waitForResponse(response -> response.status() == 204, ConsoleLocators.button(page, "Pause")::click);
+        assertThat(events).hasCount(3);
+
+        page.getByLabel("Contains").fill("accept");
+        ConsoleLocators.button(page, "Filter").click();
+        assertThat(page.locator("main")).containsText("contains a given text");
+        List.of("deny", "accept").forEach(device);
+        assertThat(events).hasText(new String[] {"accept"});
     }
 
     private static String link(Path folder) {

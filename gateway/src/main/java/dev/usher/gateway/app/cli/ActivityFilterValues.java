@@ -18,6 +18,7 @@ final class ActivityFilterValues {
             CreatedCluster UpdatedCluster EnabledCluster DisabledCluster DeletedCluster RebalancedCluster
             CreatedDirector UpdatedDirector EnabledDirector DisabledDirector DeletedDirector DrainedDirector
             UndrainedDirector SkippedDirector DiscoveredDirectors CreatedDevice UpdatedDevice DeletedDevice
+            StartedTap
             StartedRollout QueuedRollout PausedRollout ResumedRollout AbortedRollout UndidRollout EndedRollout
             EndedRolloutStep StartedGrowth PreparedGrowth CompletedGrowth CancelledGrowth FailedGrowth
             RegeneratedEnrolmentKey""".split("\\s"));

@@ -16,6 +16,7 @@ public final class ApiVerbs {
                 new ConsoleCommand(),
                 new StatusCommand(),
                 new TopCommand(),
+                new TapCommand(),
                 new GetCommand(),
                 new DescribeCommand(),
                 new ExplainCommand(),

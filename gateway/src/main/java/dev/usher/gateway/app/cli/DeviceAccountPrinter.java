@@ -53,7 +53,10 @@ final class DeviceAccountPrinter {
                                 : null)
                 .put(
                         "BYTES/S",
-                        account.getValue("bytes_per_second") instanceof Number rate ? size(rate.longValue()) : null);
+                        account.getValue("bytes_per_second") instanceof Number rate ? size(rate.longValue()) : null)
+                .put(
+                        "FRAMING",
+                        account.getBoolean("awaits_separator", false) ? "no_separator" : account.getValue("framing"));
     }
 
     /// The remarks that are printed below the list.
@@ -62,6 +65,13 @@ final class DeviceAccountPrinter {
         if (AdminApiClient.items(page).stream().anyMatch(item -> item.getValue("account") != null)) {
             notes.add("Traffic is that of gateway " + page.getValue("gateway") + " since its start.");
         }
+        AdminApiClient.items(page).stream()
+                .filter(item -> item.getValue("account") instanceof JsonObject account
+                        && account.getBoolean("awaits_separator", false))
+                .map(item -> item.getString("address"))
+                .findFirst()
+                .ifPresent(address -> notes.add("Bytes of " + address + " wait for a separator; usher tap --source "
+                        + address + " shows them."));
         if (page.getLong("not_tracked", 0L) + page.getLong("replaced", 0L) > 0) {
             notes.add("Some senders may be missing: a listener has had more than gateway.device_accounts allows.");
         }

@@ -92,6 +92,9 @@ record FindingPrinter(boolean severalGateways) {
         if (finding.getString("state").equals("slowed")) {
             return " One is " + sender + ".";
         }
+        if ("no_separator".equals(finding.getValue("code"))) {
+            return " See: usher tap --source " + sender;
+        }
         if (finding.getValue("director") == null) {
             return " See: usher explain --refused --source " + sender;
         }

@@ -16,6 +16,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.tap.Taps;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,6 +50,7 @@ public record AdminApiDependencies(
         IncidentLog incidents,
         Supplier<List<ListenerDevices>> devices,
         ExchangeExplainer explainer,
+        Taps taps,
         Supplier<String> metrics,
         List<ReadinessCondition> readinessChecks,
         Ticker ticker,

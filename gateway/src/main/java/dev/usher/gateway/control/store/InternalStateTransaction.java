@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A transaction that writes the gateways' own state, such as login sessions, heartbeats and certificate
-/// authorities. Only rollouts add to the activity log.
+/// authorities. Only rollouts and taps add to the activity log.
 public interface InternalStateTransaction extends ReadTransaction {
 
     @Override
@@ -70,4 +70,7 @@ public interface InternalStateTransaction extends ReadTransaction {
 
     /// Records how many connections this gateway closed because a token was revoked.
     void recordClosedConnections(String token, String gateway, int connections);
+
+    /// Records an action that changes nothing.
+    void logActivity(ActivityLogEntry entry);
 }

@@ -84,7 +84,11 @@ public enum RejectionCause {
     /// It exceeds a limit of its size or structure.
     EXPORT_TOO_LARGE,
     /// It has a content type or an encoding that the gateway cannot read.
-    EXPORT_UNSUPPORTED;
+    EXPORT_UNSUPPORTED,
+    /// A connection to a syslog listener began with a TLS handshake in the place of a message.
+    TLS_ON_PLAIN_SYSLOG,
+    /// It began with the `open` command of RELP.
+    RELP_ON_SYSLOG;
 
     private final String code = name().toLowerCase(Locale.ROOT);
 

@@ -13,5 +13,7 @@ public enum Permission {
     DEVICE_READ,
     DEVICE_CREATE,
     DEVICE_UPDATE,
-    DEVICE_DELETE
+    DEVICE_DELETE,
+    /// Reading the messages of all senders.
+    TRAFFIC_TAP
 }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param director the Director that was chosen last; null if there was none, or its data is dealt out to all
 /// @param usualGap the time without data that is normal for it; null while that is not known
 /// @param silent whether it has sent nothing for much longer than that
+/// @param framing the one that was detected last; null without any
+/// @param awaitsSeparator whether its bytes have long waited for the end of their message
 public record DeviceStatus(
         ListenerName listener,
         IpAddress source,
@@ -26,7 +28,9 @@ public record DeviceStatus(
         long lastSeenEpochMillis,
         @Nullable Duration usualGap,
         boolean silent,
-        Rate rate) {
+        Rate rate,
+        @Nullable DetectedFraming framing,
+        boolean awaitsSeparator) {
     /// What it sends in a second, at present.
     public record Rate(double messages, double bytes) {
         public static final Rate NONE = new Rate(0, 0);

@@ -30,6 +30,9 @@ public record Trouble(
     public static final String RECORDS_REJECTED = "records_rejected";
     public static final String NOT_SPLIT = "not_split";
 
+    /// The cause `tls_handshake_failed` for a sender that does not speak TLS at all.
+    public static final String NOT_TLS = "not_tls";
+
     /// The cause `overloaded` at a time when the gateway was short of memory.
     static final String NO_MEMORY = "no_memory";
 
@@ -100,11 +103,12 @@ public record Trouble(
     }
 
     /// The code that senders, logs and metrics have for it.
-    String publicCode() {
+    public String publicCode() {
         return switch (code) {
             case NO_MEMORY -> RejectionCause.OVERLOADED.code();
             case UPLOAD_CUT -> ABANDONED;
             case DISK_FAILED -> GIVEN_UP;
+            case NOT_TLS -> RejectionCause.TLS_HANDSHAKE_FAILED.code();
             default -> code;
         };
     }

@@ -48,6 +48,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
             return false;
         }
         return concernsSenders(trouble)
+                || trouble.code().equals(Trouble.NOT_TLS)
                 || course(trouble).isSteady()
                 || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : TroubleCourse.PERSISTENT_STEPS);
     }

@@ -132,6 +132,11 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.PARTIAL,
                         "unreadable trace exports to %s {go|went} whole to one Director",
                         "Their traces may reach two Directors. The access log says what the senders must change.");
+            case Trouble.NOT_TLS ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "senders to %s {send|sent} plain text to its TLS port",
+                        "Turn TLS on at the senders, or point them at a listener without tls.");
             case Trouble.NO_MEMORY ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,
@@ -196,6 +201,16 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.FINAL,
                         "trace exports to %s {are|were} too large",
                         "Send smaller batches, or raise the limit that usher explain --refused names.");
+            case TLS_ON_PLAIN_SYSLOG ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s {use|used} TLS at its plain port",
+                        "Point them at a listener with tls, or turn TLS off at the senders.");
+            case RELP_ON_SYSLOG ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s {speak|spoke} RELP",
+                        "Let them send syslog by TCP (omfwd in rsyslog), or relay RELP by a tcp listener without framing.");
             case PLAIN_HTTP_ON_TLS ->
                 new TroubleWords(
                         Nature.FINAL, "senders to %s {do not|did not} use TLS", "Change their address to https://.");

@@ -4,7 +4,9 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.status.DeviceStatus;
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,6 +33,8 @@ public final class DeviceAccount {
     private final LongAdder messages = new LongAdder();
     private volatile @Nullable Destination destination;
     private volatile long lastSeenNanos;
+    private volatile @Nullable DetectedFraming framing;
+    private volatile @Nullable Long lackedSeparatorNanos;
 
     /// Null until the first data.
     private volatile @Nullable SendingGaps gaps;
@@ -86,6 +90,17 @@ public final class DeviceAccount {
         }
     }
 
+    public void setFraming(DetectedFraming detected) {
+        if (table != null) {
+            framing = detected;
+        }
+    }
+
+    /// Called in each step in which one of its connections has a [MissingSeparator].
+    public void onSeparatorMissing(long nowNanos) {
+        lackedSeparatorNanos = nowNanos;
+    }
+
     /// Called once for each [DeviceAccounts#acquire], when the connection or session has ended.
     public void release() {
         if (table != null) {
@@ -114,6 +129,7 @@ public final class DeviceAccount {
             return null;
         }
         var last = destination;
+        var lacked = lackedSeparatorNanos;
         long gapNanos = Math.max(0, nowNanos - lastSeenNanos);
         return new DeviceStatus(
                 listener,
@@ -126,6 +142,8 @@ public final class DeviceAccount {
                 nowEpochMillis - TimeUnit.NANOSECONDS.toMillis(gapNanos),
                 known.usual(),
                 known.isSilentAfter(gapNanos),
-                Objects.requireNonNull(rate).at(messages.sum(), bytes.sum(), nowNanos));
+                Objects.requireNonNull(rate).at(messages.sum(), bytes.sum(), nowNanos),
+                framing,
+                lacked != null && nowNanos - lacked < 2 * ListenerFigures.STEP.toNanos());
     }
 }

@@ -40,7 +40,7 @@ public final class HeavyHitters<K> {
         }
 
         void addFailed(long more, Trouble trouble) {
-            addRefused(more, trouble.code());
+            addRefused(more, trouble.publicCode());
             lost += trouble.lost() ? more : 0;
         }
 

@@ -98,11 +98,12 @@ public final class ListenerCounts {
         tally.addAll(part);
     }
 
-    public synchronized void onConnectionRefused(IpAddress source, StageResult.Rejected<?> rejected) {
+    /// @param code that of its [Trouble]
+    public synchronized void onConnectionRefused(IpAddress source, StageResult.Rejected<?> rejected, String code) {
         addRejections(rejected.cause(), 1);
         if (!rejected.cause().isPlanned()) {
             tally.onFailed(
-                    Trouble.of(false, rejected.cause().code(), TrafficUnit.CONNECTIONS, rejected.routed()),
+                    Trouble.of(false, code, TrafficUnit.CONNECTIONS, rejected.routed()),
                     source,
                     rejected.token(),
                     0,

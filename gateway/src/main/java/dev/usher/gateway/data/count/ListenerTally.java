@@ -51,6 +51,9 @@ public final class ListenerTally {
     /// The last ones that were seen.
     public @Nullable SuspectMessages suspect;
 
+    /// One of the senders whose bytes have long waited for a separator.
+    public @Nullable IpAddress withoutSeparator;
+
     private final Map<Trouble, TroubleTally> troubles = new HashMap<>();
     private @Nullable Crowd crowd;
     private long waitingRequests;
@@ -174,6 +177,7 @@ public final class ListenerTally {
         lost.add(other.lost.count(), other.lost.bytes());
         obstacle = other.obstacle == null ? obstacle : other.obstacle;
         suspect = other.suspect == null ? suspect : other.suspect;
+        withoutSeparator = other.withoutSeparator == null ? withoutSeparator : other.withoutSeparator;
         waitingRequests += other.waitingRequests;
     }
 

@@ -14,16 +14,20 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.director.ThrottleOrder;
+import dev.usher.gateway.data.net.ClientHandshakeFailure;
 import dev.usher.gateway.data.net.PresentedCertificate;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.observability.DecisionHistory;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.observability.DecisionRecordBuilder;
+import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.policy.ListenerRateLimiters;
 import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
@@ -246,7 +250,28 @@ public final class ListenerContext {
     }
 
     public boolean recordsExchanges() {
-        return shared.recordsExchanges();
+        return shared.recordsExchanges() || isTapped();
+    }
+
+    public boolean isTapped() {
+        return !shared.meters().taps.running().isEmpty();
+    }
+
+    /// Null unless a tap runs.
+    public @Nullable TapPoint tapPoint(@Nullable Token token) {
+        var taps = shared.meters().taps.running();
+        return taps.isEmpty() ? null : new TapPoint(taps, name, token == null ? null : token.name(), ticker);
+    }
+
+    /// Shows the record of a connection or a UDP session to the taps.
+    ///
+    /// @param token the one that it has shown, valid or not
+    public void tap(DecisionRecord record, @Nullable Token token) {
+        var point = tapPoint(token);
+        // The taps have seen such a datagram with its bytes.
+        if (point != null && !record.isOfRefusedDatagram()) {
+            point.onRecord(record, null, null);
+        }
     }
 
     public boolean checksHold() {
@@ -276,11 +301,14 @@ public final class ListenerContext {
             boolean usesTls,
             @Nullable String detail) {
         var cause = rejected.cause();
-        meters.counts.onConnectionRefused(source, rejected);
+        boolean plainText = !isHttp() && ClientHandshakeFailure.NOT_TLS.equals(detail);
+        meters.counts.onConnectionRefused(source, rejected, plainText ? Trouble.NOT_TLS : cause.code());
         var record = newRecord(peer, source, protocol(usesTls))
                 .routed(rejected.routed(), false, null)
-                .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null);
-        record(record.build(cause, detail), refusals);
+                .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null)
+                .build(cause, detail);
+        tap(record, rejected.token());
+        record(record, refusals);
     }
 
     /// The protocol as the access log names it.

@@ -33,6 +33,8 @@ public final class ClientHandshakeFailure {
     private static final int X509_V_ERR_INVALID_PURPOSE = 26;
 
     private static final int SUBJECT_LENGTH_MAX = 200;
+    public static final String NOT_TLS = "the client does not speak TLS";
+
     static final String EXPIRED = "the client certificate has expired";
     static final String REVOKED = "the client certificate is on the revocation list";
 
@@ -83,7 +85,7 @@ public final class ClientHandshakeFailure {
             return "the client closed the connection during the TLS handshake";
         }
         if (failure instanceof NotSslRecordException) {
-            return "the client does not speak TLS";
+            return NOT_TLS;
         }
         var refusal = findCause(failure, OpenSslCertificateException.class);
         if (refusal != null) {

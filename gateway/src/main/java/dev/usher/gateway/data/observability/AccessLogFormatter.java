@@ -19,7 +19,15 @@ abstract class AccessLogFormatter {
     /// When the buffer has this many bytes, the lines should be written.
     static final int FULL_BYTES = 64 * 1024;
 
-    final AsciiBuffer out = new AsciiBuffer(FULL_BYTES + 8 * 1024);
+    final AsciiBuffer out;
+
+    AccessLogFormatter() {
+        this(FULL_BYTES + 8 * 1024);
+    }
+
+    AccessLogFormatter(int capacityBytes) {
+        this.out = new AsciiBuffer(capacityBytes);
+    }
 
     static AccessLogFormatter of(Format format) {
         return switch (format) {

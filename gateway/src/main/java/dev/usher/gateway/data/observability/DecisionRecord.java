@@ -66,6 +66,15 @@ public record DecisionRecord(
         };
     }
 
+    /// Whether it tells of one datagram that was dropped as it arrived.
+    public boolean isOfRefusedDatagram() {
+        return isUdp()
+                && entry.connection() == null
+                && (!authorised
+                        || entry.cause() == RejectionCause.RATE_LIMITED
+                        || entry.cause() == RejectionCause.BODY_TOO_LARGE);
+    }
+
     public boolean usesTls() {
         return entry.protocol().endsWith(" TLS");
     }

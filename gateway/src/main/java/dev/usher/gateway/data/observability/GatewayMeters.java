@@ -9,6 +9,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.ListenerMeters;
@@ -46,6 +47,8 @@ public final class GatewayMeters {
 
     /// Those of the current routes, which the event loops maintain.
     public final Map<FallbackSwitch.Services, FallbackSwitch> fallbacks = new ConcurrentHashMap<>();
+
+    public final Taps taps = new Taps();
 
     final String version;
     final SnapshotHolder snapshots;

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 /// fixed order, `-` where there is none; then the other known values as `key=value`.
 final class TextAccessLogFormatter extends AccessLogFormatter {
 
+    TextAccessLogFormatter() {}
+
+    TextAccessLogFormatter(int capacityBytes) {
+        super(capacityBytes);
+    }
+
     @Override
     void formatEntry(AccessLogEntry entry) {
         out.putTime(entry.startedAtMillis())

@@ -25,6 +25,11 @@ record HttpExchangeRecorder(
     }
 
     @Override
+    public boolean isTapped() {
+        return connection.listener().isTapped();
+    }
+
+    @Override
     public boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes) {
         return state.tokenTraffic.count(exchange, requests, bytes, state.http.loop.lastNanos());
     }
@@ -44,6 +49,10 @@ record HttpExchangeRecorder(
 
         if (recordsRequests()) {
             var record = record(summary, summary.timings());
+            var tap = connection.listener().tapPoint(summary.token());
+            if (tap != null) {
+                tap.onRecord(record, summary.content().type(), summary.content().encoding());
+            }
             connection.listener().record(record, state.served);
             var span = summary.span();
             if (span != null && span.isSampled()) {

@@ -23,6 +23,7 @@ import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.observability.DecisionRecord;
+import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
@@ -227,6 +228,10 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             tally.onSlowed(source());
         }
         if (relay instanceof SyslogRelay syslog) {
+            if (syslog.lacksSeparator()) {
+                tally.withoutSeparator = source();
+                account.onSeparatorMissing(ticker.nanos());
+            }
             syslog.measure((backlog, fill) -> {
                 tally.onQueued(backlog.directors().routed().cluster().name(), backlog.ageNanos(), fill);
                 if (fill >= 1 || isMemoryShort()) {
@@ -425,7 +430,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
                 this, cause, cause == null ? null : troubleOf(cause), relay instanceof ByteRelay && established);
         onDelivered();
         if (listener.recordsExchanges()) {
-            listener.record(record(cause, detail, director, retries), state.served);
+            var record = record(cause, detail, director, retries);
+            listener.tap(record, token());
+            listener.record(record, state.served);
         }
     }
 
@@ -452,5 +459,10 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     @Override
     public IpAddress source() {
         return authenticated.routed().source();
+    }
+
+    @Override
+    public @Nullable TapPoint tapPoint() {
+        return listener.tapPoint(token());
     }
 }

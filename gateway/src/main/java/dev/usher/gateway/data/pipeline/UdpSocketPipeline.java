@@ -30,6 +30,7 @@ import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.loop.RouteSelectors;
 import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.observability.DecisionRecord;
+import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.datagram.DatagramCopy;
@@ -225,6 +226,11 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     }
 
     @Override
+    public @Nullable TapPoint tapPoint() {
+        return listener.tapPoint(null);
+    }
+
+    @Override
     public void tally() {
         relay.measure((backlog, fill) ->
                 currentTally().onQueued(backlog.directors().routed().cluster().name(), backlog.ageNanos(), fill));
@@ -259,8 +265,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             RejectionCause cause,
             @Nullable String detail) {
         if (listener.recordsExchanges()) {
-            var record = listener.newRecord(source, source, "UDP").routed(routed, !REFUSALS.contains(cause), null);
-            listener.record(record.director(director, null, 0).build(cause, detail), state.served);
+            var record = listener.newRecord(source, source, "UDP")
+                    .routed(routed, !REFUSALS.contains(cause), null)
+                    .director(director, null, 0)
+                    .build(cause, detail);
+            listener.tap(record, null);
+            listener.record(record, state.served);
         }
     }
 

@@ -4,10 +4,12 @@ import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolBacklog;
+import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.ListenerFlow;
 import dev.usher.gateway.core.verdict.ListenerFlow.Amount;
+import dev.usher.gateway.core.verdict.MissingSeparator;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.SuspectMessages;
@@ -143,6 +145,11 @@ final class ListenerRecorder {
 
     FlowHistory history(HistorySpan span) {
         return histories.computeIfAbsent(span, FlowHistory::new);
+    }
+
+    Stream<Finding> missingSeparator() {
+        var sender = present.isEmpty() ? null : present.getLast().withoutSeparator;
+        return sender == null ? Stream.empty() : Stream.of(MissingSeparator.of(name, clusters, sender));
     }
 
     List<SilentSender> silentSenders() {

@@ -129,8 +129,10 @@ public final class OverviewRecorder implements GatewayOverview {
         listeners = List.copyOf(figures);
         var settings =
                 listening.values().stream().map(ListenerContext::settings).toList();
+        var others = Stream.concat(
+                upkeep.get().stream(), recorders.values().stream().flatMap(ListenerRecorder::missingSeparator));
         findings = TrafficVerdict.of(
-                figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()), settings, upkeep.get());
+                figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()), settings, others.toList());
         observers.forEach(Timers::runAndLogExceptions);
     }
 

@@ -135,6 +135,64 @@ paths:
         "400": {$ref: "#/components/responses/BadRequest"}
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
+  /taps:
+    post:
+      operationId: openTap
+      summary: Start a tap on the live traffic of this gateway
+      tags: [Gateway]
+      x-permissions: [TRAFFIC_TAP]
+      description: Only the same session or API token can read it. It ends when it is not read for 10 s.
+      parameters:
+        - {$ref: "#/components/parameters/TapSource"}
+        - {$ref: "#/components/parameters/TapDevice"}
+        - {$ref: "#/components/parameters/TapListener"}
+        - {$ref: "#/components/parameters/TapToken"}
+        - {$ref: "#/components/parameters/TapRefused"}
+        - {$ref: "#/components/parameters/TapContains"}
+        - {$ref: "#/components/parameters/TapCount"}
+        - {$ref: "#/components/parameters/TapSeconds"}
+      responses:
+        "201":
+          description: The tap runs
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Tap"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+  /taps/{id}/read:
+    parameters:
+      - {$ref: "#/components/parameters/TapId"}
+    post:
+      operationId: readTap
+      summary: Take the events since the last read
+      tags: [Gateway]
+      x-permissions: [TRAFFIC_TAP]
+      responses:
+        "200":
+          description: The events, oldest first
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TapEvents"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+  /taps/{id}:
+    parameters:
+      - {$ref: "#/components/parameters/TapId"}
+    delete:
+      operationId: closeTap
+      summary: End a tap
+      tags: [Gateway]
+      x-permissions: [TRAFFIC_TAP]
+      responses:
+        "204": {description: It has ended}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
   /explain:
     get:
       operationId: explain
@@ -1810,6 +1868,15 @@ components:
       in: query
       description: "`all` gives the sum of all gateways on the store, which is about 10 s behind; its latencies are the highest of any gateway"
       schema: {enum: [this, all], default: this}
+    TapId: {name: id, in: path, required: true, description: The id of a tap, schema: {type: string}}
+    TapSource: {name: source, in: query, description: "An address, range or CIDR block", schema: {type: string}}
+    TapDevice: {name: device, in: query, description: "The name of a Device, in place of source", schema: {type: string}}
+    TapListener: {name: listener, in: query, description: "The name of a listener", schema: {type: string}}
+    TapToken: {name: token, in: query, description: "A token's id or name", schema: {type: string}}
+    TapRefused: {name: refused, in: query, description: "Only what was not accepted", schema: {type: boolean}}
+    TapContains: {name: contains, in: query, description: "A plain substring of a message, or of a request's line", schema: {type: string, maxLength: 200}}
+    TapCount: {name: count, in: query, description: "After how many events it ends", schema: {type: integer, minimum: 1, maximum: 1000000, default: 20}}
+    TapSeconds: {name: seconds, in: query, description: "After how long it ends", schema: {type: integer, minimum: 1, maximum: 3600, default: 60}}
     ExplainScope: {name: scope, in: query, description: "recent is live and ended ones; refused is those that ended with a cause", schema: {enum: [hypothetical, live, recent, refused]}}
     ExplainRequestId: {name: request_id, in: query, description: As in X-Request-Id and the access log, schema: {type: string}}
     ExplainListener: {name: listener, in: query, description: Required for a hypothetical exchange if there are several, schema: {type: string}}
@@ -1891,6 +1958,44 @@ components:
       pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
     Type: {enum: [managed, self_managed, pool], description: "Whether the gateway (managed) or the operator (self_managed) configures the sidecars. A pool has none; a Director of that type exists only as a member of its pool"}
     Time: {type: string, format: date-time}
+    Tap:
+      type: object
+      required: [id, gateway, watches, known]
+      properties:
+        id: {type: string}
+        gateway: {type: string}
+        watches: {type: string, description: The filter in words}
+        known: {type: array, items: {type: string}, description: Sentences on what the selected senders did earlier}
+    TapEvents:
+      type: object
+      required: [items, skipped, unsearched, ended]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/TapEvent"}}
+        skipped: {type: integer, description: Events above the tap's rate or queue so far}
+        unsearched: {type: integer, description: Events that were not searched for the substring so far}
+        ended: {enum: [count, time, unread, turned_off, closed, null]}
+    TapEvent:
+      type: object
+      required: [kind, seen_at, listener, source]
+      properties:
+        kind: {enum: [message, waiting, discarded, request, connection]}
+        seen_at: {$ref: "#/components/schemas/Time"}
+        listener: {type: string}
+        source: {type: string}
+        token: {type: [string, "null"]}
+        cluster: {type: [string, "null"]}
+        service: {type: [string, "null"]}
+        director: {type: [string, "null"]}
+        cause: {type: [string, "null"]}
+        detail: {type: [string, "null"]}
+        framing: {type: [string, "null"]}
+        content_type: {type: [string, "null"]}
+        content_encoding: {type: [string, "null"]}
+        director_error: {type: [string, "null"]}
+        bytes: {type: integer}
+        text: {type: [string, "null"], description: The first 2 KiB}
+        hex: {type: [string, "null"], description: The same of binary data}
+        line: {type: string, description: The access log's line of a request or connection}
     OptionalTime: {type: [string, "null"], format: date-time}
     Port: {type: integer, minimum: 1, maximum: 65535}
     Services:
@@ -2993,6 +3098,8 @@ components:
             last_seen_at: {$ref: "#/components/schemas/Time"}
             messages_per_second: {type: number, description: In the last 5 to 10 s}
             bytes_per_second: {type: number}
+            framing: {enum: [lf, octet_counted, unterminated, datagram, tls, relp, null], description: The one that was detected last}
+            awaits_separator: {type: boolean, description: Whether bytes have waited 10 s for the end of their message}
             usual_gap_ms: {type: [integer, "null"], description: "Its second longest recent gap; null until it was seen in five different minutes"}
     Activity:
       type: object

@@ -23,6 +23,7 @@ import { gatewayDetails, gatewayList } from './views/gateways.js';
 import { commandLoginPage, loginPage } from './views/login.js';
 import { overview } from './views/overview.js';
 import { senders } from './views/senders.js';
+import { tap } from './views/tap.js';
 
 // Path, permission, view. An object that is called "new" is at "…/new/details".
 const ROUTES = [
@@ -41,6 +42,7 @@ const ROUTES = [
   ['/gateways', 'CLUSTER_READ', gatewayList],
   ['/gateways/NAME(?:/details)?', 'CLUSTER_READ', gatewayDetails],
   ['/explain', 'DEVICE_READ', explain],
+  ['/tap', 'TRAFFIC_TAP', tap],
   ['/activity', null, activity],
 ];
 

@@ -29,17 +29,17 @@ class DeviceAccountsIT extends CommandFixture {
 
         assertThat(result.ok()).isEqualTo("""
                 NAME  TYPE      ADDRESS      STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES   LAST SEEN             \
-                MESSAGES/S  BYTES/S
+                MESSAGES/S  BYTES/S  FRAMING
                 -     -         2001:db8::1  silent    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z  \
-                0           0B
+                0           0B       lf
                 fw    firewall  192.0.2.9    active    tcp       made     d-1       12        1.5KiB  2026-12-01T02:00:00Z  \
-                2           256B
+                2           256B     lf
                 fw    firewall  192.0.2.9    active    udp       made     d-2       12        1.5KiB  2026-12-01T02:00:00Z  \
-                2           256B
+                2           256B     lf
                 new   switch    192.0.2.77   not_seen  -         made     -         -         -       -                     \
-                -           -
+                -           -        -
                 -     -         192.0.2.10   active    udp       made     (all)     12        1.5KiB  2026-12-01T02:00:00Z  \
-                2           256B
+                2           256B     lf
                 """);
         assertThat(result.err()).contains("that of gateway edge-1", "gateway.device_accounts");
         assertThat(run("get device fw").ok()).hasLineCount(3).contains("1.5KiB");

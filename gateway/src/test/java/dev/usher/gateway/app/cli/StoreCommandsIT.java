@@ -40,9 +40,9 @@ class StoreCommandsIT extends CommandFixture {
         assertThat(usher("get", "devices")).isZero();
 
         assertThat(out).hasToString("""
-                NAME  TYPE      ADDRESS  STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES  LAST SEEN  MESSAGES/S  BYTES/S
-                fw-1  firewall  -        not_seen  -         -        -         -         -      -          -           -
-                fw-2  firewall  -        not_seen  -         made     -         -         -      -          -           -
+                NAME  TYPE      ADDRESS  STATE     LISTENER  CLUSTER  DIRECTOR  MESSAGES  BYTES  LAST SEEN  MESSAGES/S  BYTES/S  FRAMING
+                fw-1  firewall  -        not_seen  -         -        -         -         -      -          -           -        -
+                fw-2  firewall  -        not_seen  -         made     -         -         -      -          -           -        -
                 """);
     }
 

@@ -65,12 +65,12 @@ class OpenApiDocumentIT {
         }
     }
 
-    /// Except login and logout.
+    /// Except sessions and taps, which change no object.
     @Test
     void everyChangeSupportsDryRun() {
         assertThat(server.operations().stream()
                         .filter(operation ->
-                                !operation.isReadOnly() && !operation.path().startsWith("/sessions")))
+                                !operation.isReadOnly() && !operation.path().matches("/(sessions|taps).*")))
                 .hasSizeGreaterThan(10)
                 .allMatch(operation -> operation.limits().queryParameters().contains(ApiOperation.DRY_RUN));
     }

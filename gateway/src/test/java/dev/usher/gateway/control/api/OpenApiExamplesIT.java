@@ -34,6 +34,9 @@ class OpenApiExamplesIT {
             "listIncidents",
             "listGateways",
             "explain",
+            "openTap",
+            "readTap",
+            "closeTap",
             "getOpenApi",
             "login",
             "getSession",
@@ -197,7 +200,7 @@ class OpenApiExamplesIT {
 
     private void remember(String id, HttpResponse<String> response) {
         switch (id) {
-            case "createToken" -> token = new JsonObject(response.body()).getString("id");
+            case "createToken", "openTap" -> token = new JsonObject(response.body()).getString("id");
             case "login" -> {
                 csrf = new JsonObject(response.body()).getString("csrf");
                 cookie = response.headers()

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
 import java.time.Duration;
@@ -44,6 +45,8 @@ public final class SampleDeviceAccounts {
                 LAST_SEEN,
                 silent ? Duration.ofSeconds(30) : null,
                 silent,
-                new DeviceStatus.Rate(silent ? 0 : 2, silent ? 0 : 256));
+                new DeviceStatus.Rate(silent ? 0 : 2, silent ? 0 : 256),
+                DetectedFraming.LF,
+                false);
     }
 }

@@ -18,6 +18,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.status.TrafficHistory;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.testkit.FixedOverview;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ public final class TestApiDependencies {
                 base.incidents(),
                 devices,
                 base.explainer(),
+                base.taps(),
                 base.metrics(),
                 base.readinessChecks(),
                 base.ticker(),
@@ -95,6 +97,7 @@ public final class TestApiDependencies {
                 new IncidentLog(new GatewayInstance(gatewayInfo.name(), "p"), null, null, Runnable::run, ticker),
                 List::of,
                 new WithoutListeners(),
+                new Taps(),
                 metrics,
                 readinessChecks,
                 ticker,

@@ -132,7 +132,8 @@ class FirstUserSetupTest {
                 tokens,
                 users,
                 null,
-                new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12)));
+                new LoginSessionSettings(Duration.ofMinutes(30), Duration.ofHours(12)),
+                true);
         return FirstUserSetup.configuredOrFirstUser(
                 settings, hashStore, random, (email, password) -> reported.add(email + " " + password));
     }

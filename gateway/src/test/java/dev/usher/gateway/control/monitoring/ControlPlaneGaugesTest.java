@@ -272,7 +272,9 @@ class ControlPlaneGaugesTest {
                 NOW,
                 null,
                 silent,
-                DeviceStatus.Rate.NONE);
+                DeviceStatus.Rate.NONE,
+                null,
+                false);
         return new ListenerDevices(listener, List.of(status), 0, 0);
     }
 

@@ -54,7 +54,9 @@ class DeviceAccountsTest {
                         seen,
                         null,
                         false,
-                        DeviceStatus.Rate.NONE));
+                        DeviceStatus.Rate.NONE,
+                        null,
+                        false));
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.usher.gateway.control.api.resource.diagnostics.GatewayApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.IncidentApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.OverviewApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
+import dev.usher.gateway.control.api.resource.diagnostics.TapApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.DrainApiHandlers;
 import dev.usher.gateway.control.api.resource.maintenance.GrowthApiHandlers;
@@ -72,6 +73,7 @@ final class ApiOperationTable {
         operations.addAll(new DeviceApiHandlers(reader, store).operations());
         operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());
+        operations.addAll(new TapApiHandlers(vertx, reader, dependencies).operations());
         operations.addAll(new ActivityLogApiHandlers(store).operations());
         return List.copyOf(operations);
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.CertificateAuthorityRow;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EnrolmentRow;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows.EstateRow;
@@ -150,5 +151,10 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
     public void recordClosedConnections(String token, String gateway, int connections) {
         sql.update(PUT_CLOSED_CONNECTIONS, token, gateway, connections);
         counters.markClosedConnectionsChanged();
+    }
+
+    @Override
+    public void logActivity(ActivityLogEntry entry) {
+        rollouts().logActivity(entry);
     }
 }

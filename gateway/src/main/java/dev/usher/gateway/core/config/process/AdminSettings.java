@@ -25,7 +25,8 @@ public record AdminSettings(
         List<ApiTokenSettings> apiTokens,
         List<UserSettings> users,
         @Nullable OidcSettings oidc,
-        LoginSessionSettings sessions) {
+        LoginSessionSettings sessions,
+        boolean taps) {
 
     public static final Section<AdminSettings> KEYS = Section.of(
             AdminSettings.class,
@@ -52,7 +53,10 @@ public record AdminSettings(
                             + " gateways. This user is valid until this list has an entry."),
             optionalSection("oidc", OidcSettings.KEYS)
                     .doc("Single sign-on by OpenID Connect, beside the local `users`."),
-            section("sessions", LoginSessionSettings.KEYS).needsRestart().doc("When login sessions end."));
+            section("sessions", LoginSessionSettings.KEYS).needsRestart().doc("When login sessions end."),
+            Keys.bool("taps", true)
+                    .doc(
+                            "Whether users with `TRAFFIC_TAP` may read live traffic with `usher tap`. A reload to `false` ends running taps."));
 
     public AdminSettings {
         trustedProxies = List.copyOf(trustedProxies);

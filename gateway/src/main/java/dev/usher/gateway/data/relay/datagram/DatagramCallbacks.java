@@ -9,6 +9,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.observability.TapPoint;
 import org.jspecify.annotations.Nullable;
 
 /// What a [DatagramRelay] asks of the pipeline, and tells it. *Confined to one event loop.*
@@ -80,6 +81,11 @@ public interface DatagramCallbacks {
     void onReplayAbandoned(IpAddress source, DirectorName director);
 
     void onSessionEnded(SessionSummary summary);
+
+    /// Null unless a tap runs.
+    default @Nullable TapPoint tapPoint() {
+        return null;
+    }
 
     /// Connects to `directors` for `director_protocol: tcp`.
     UpstreamCallbacks upstream(DirectorSelector directors);

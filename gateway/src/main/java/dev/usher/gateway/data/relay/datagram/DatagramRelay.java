@@ -71,6 +71,7 @@ public final class DatagramRelay {
     }
 
     private int readRound() {
+        context.findTaps();
         int total = 0;
         int count;
         do {
@@ -142,6 +143,7 @@ public final class DatagramRelay {
     }
 
     private void refuse(SessionKey key, ByteBuf datagram, RejectionCause cause, @Nullable String detail) {
+        context.tapDiscarded(key.source(), datagram, cause, detail);
         context.callbacks.onRefused(key.source(), cause, datagram.readableBytes());
         context.callbacks.onDropped(new DatagramDrop(null, key.source(), cause, 1, detail));
     }

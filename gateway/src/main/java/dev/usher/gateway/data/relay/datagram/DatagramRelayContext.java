@@ -4,17 +4,22 @@ import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.data.count.DatagramCounters;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DatagramBacklogs;
 import dev.usher.gateway.data.delivery.DatagramPolicy;
 import dev.usher.gateway.data.delivery.DeliveryLoop;
+import dev.usher.gateway.data.observability.TapPoint;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// What the sessions of one listening socket share, or those of its copy or its replay. *Confined to one event loop,*
 /// except the constructor.
@@ -37,6 +42,14 @@ public final class DatagramRelayContext {
 
     /// Has only addresses that have a session, and none without `flow`.
     final Map<IpAddress, FlowExporter> exporters = new HashMap<>();
+
+    /// Null unless a tap watches the current round.
+    @Nullable
+    TapPoint tap;
+
+    /// Those of its taps that have not used up their rates.
+    @Nullable
+    TapPoint wantingTap;
 
     /// A socket of a listener, and the event loop that reads it.
     public record Binding(ListenerSettings listener, UdpSocket socket, EventLoop eventLoop) {}
@@ -72,6 +85,17 @@ public final class DatagramRelayContext {
         var copied = settings.forCopy(target);
         var dropping = new DatagramBacklogs(DatagramPolicy.ofCopy(copied), copied.queueBytes(), copies, loop);
         return new DatagramRelayContext(binding(), copied, dropping, ofCopy, templates);
+    }
+
+    void findTaps() {
+        tap = callbacks.tapPoint();
+        wantingTap = tap == null ? null : tap.wantingAccepted();
+    }
+
+    void tapDiscarded(IpAddress source, ByteBuf datagram, RejectionCause cause, @Nullable String detail) {
+        if (tap != null) {
+            tap.onDiscarded(source, DetectedFraming.DATAGRAM, datagram, cause, detail);
+        }
     }
 
     private Binding binding() {

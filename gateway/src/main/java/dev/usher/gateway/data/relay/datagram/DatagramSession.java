@@ -5,6 +5,8 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DetectedFraming;
+import dev.usher.gateway.core.tap.TapEvent;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DatagramSource;
@@ -12,6 +14,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.RouteQueue;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.datagram.DatagramCallbacks.SessionSummary;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
@@ -92,6 +95,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
                 ? new TemplateReplay(context, prefix, source, exporter.joinDomain(key.domain()))
                 : null;
         this.account = context.callbacks.acquireAccount(key.source());
+        account.setFraming(DetectedFraming.DATAGRAM);
         this.forwarder = ownSocket ? new DatagramForwarder(context, this, directors) : null;
         reroute(directors);
     }
@@ -150,8 +154,24 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
                     datagram,
                     target.waitCause(),
                     context.settings.spool() == null ? "limits.queue_size is reached" : "the spool has no room");
+        } else if (context.tap != null) {
+            showTo(context.tap, datagram);
         }
         return true;
+    }
+
+    private void showTo(TapPoint tap, ByteBuf datagram) {
+        tap.onPassedOver(context.wantingTap, key.source(), 1);
+        if (context.wantingTap == null) {
+            return;
+        }
+        context.wantingTap.onAccepted(
+                TapEvent.Kind.MESSAGE,
+                key.source(),
+                DetectedFraming.DATAGRAM,
+                datagram,
+                () -> TapPoint.destination(
+                        directors.routed(), director, !directors.selectable().isEmpty()));
     }
 
     @Override
@@ -204,6 +224,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
 
     /// Returns whether it has changed the templates.
     private boolean drop(ByteBuf datagram, RejectionCause cause, String detail) {
+        context.tapDiscarded(key.source(), datagram, cause, detail);
         boolean changed = false;
         if (templates != null) {
             long changes = templates.cache.changes();

@@ -43,6 +43,10 @@ final class MessageAssembler {
         return held == null ? 0 : held.capacity();
     }
 
+    boolean isSkipping() {
+        return skipping;
+    }
+
     boolean hasBegun() {
         return held != null || skipping;
     }

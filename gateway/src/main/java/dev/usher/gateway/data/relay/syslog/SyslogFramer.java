@@ -1,11 +1,14 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Splits the bytes of a connection into syslog messages (RFC 6587). Only a message that spans two reads is copied.
@@ -28,6 +31,7 @@ public final class SyslogFramer {
     private final char otherLineEnd;
 
     private Framing framing;
+    private ConnectionOpening opening = ConnectionOpening.UNDECIDED;
 
     /// Null unless the Device seems to send no line ends.
     private @Nullable UnterminatedReader unterminated;
@@ -67,9 +71,47 @@ public final class SyslogFramer {
         return framing == Framing.OCTET_COUNTED;
     }
 
+    ConnectionOpening opening() {
+        return opening;
+    }
+
+    /// Null while the bytes do not show it.
+    @Nullable
+    DetectedFraming detected() {
+        return switch (opening) {
+            case UNDECIDED -> null;
+            case TLS -> DetectedFraming.TLS;
+            case RELP -> DetectedFraming.RELP;
+            case SYSLOG -> {
+                if (unterminated != null) {
+                    yield DetectedFraming.UNTERMINATED;
+                }
+                yield countsOctets() ? DetectedFraming.OCTET_COUNTED : sawLineEnd ? DetectedFraming.LF : null;
+            }
+        };
+    }
+
     /// Whether it waits for the rest of a message.
     public boolean isWithinMessage() {
         return message.hasBegun() || undecided != null;
+    }
+
+    /// Whether it discards the rest of a message that is too long.
+    boolean isSkipping() {
+        return message.isSkipping();
+    }
+
+    int waitingBytes() {
+        return waitingParts().mapToInt(ByteBuf::readableBytes).sum();
+    }
+
+    /// A view of the bytes that wait for the end of their message, which the caller releases.
+    ByteBuf retainWaiting() {
+        return Unpooled.wrappedBuffer(waitingParts().map(ByteBuf::retainedSlice).toArray(ByteBuf[]::new));
+    }
+
+    private Stream<ByteBuf> waitingParts() {
+        return Stream.concat(Stream.ofNullable(message.beginning()), Stream.ofNullable(undecided));
     }
 
     /// The memory that an incomplete message takes.
@@ -79,7 +121,7 @@ public final class SyslogFramer {
 
     /// Reads all of `in`.
     ///
-    /// @return false if `octet_counted` expected a length and something else came; nothing more may be read then
+    /// @return false for another protocol, or if `octet_counted` has found no length; nothing more may be read then
     public boolean read(ByteBuf in) {
         overdueExamined = false;
         if (undecided == null) {
@@ -97,6 +139,10 @@ public final class SyslogFramer {
     ///
     /// @param silent whether no byte came either; that ends a message of a Device that sends no line ends
     public void flush(boolean silent) {
+        if (opening == ConnectionOpening.UNDECIDED && undecided != null) {
+            opening = ConnectionOpening.SYSLOG;
+            frameUndecided(false);
+        }
         if (framing == Framing.AUTO && undecided != null) {
             framing = FramingDetector.detect(undecided, true);
             frameUndecided(false);
@@ -169,6 +215,19 @@ public final class SyslogFramer {
     ///
     /// @param all whether no more bytes are to be expected for now
     private void frame(ByteBuf in, boolean all) {
+        if (opening == ConnectionOpening.UNDECIDED) {
+            opening = ConnectionOpening.of(in);
+            invalid = opening == ConnectionOpening.TLS || opening == ConnectionOpening.RELP;
+        }
+        if (invalid) {
+            sink.onDiscarded(in.readableBytes(), 0);
+            in.skipBytes(in.readableBytes());
+        } else if (opening == ConnectionOpening.SYSLOG) {
+            frameSyslog(in, all);
+        }
+    }
+
+    private void frameSyslog(ByteBuf in, boolean all) {
         if (framing == Framing.AUTO) {
             while (in.isReadable() && SyslogSyntax.isLineEnd(in.getByte(in.readerIndex()))) {
                 in.skipBytes(1);
@@ -201,9 +260,9 @@ public final class SyslogFramer {
                 }
             }
             if (ended) {
+                sawLineEnd = true;
                 message.complete(in, end - in.readerIndex());
                 in.skipBytes(1);
-                sawLineEnd = true;
             } else {
                 message.add(in, in.readableBytes());
             }

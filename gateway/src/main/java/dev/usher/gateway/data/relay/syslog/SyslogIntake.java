@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.SyslogBacklogs;
@@ -17,6 +18,9 @@ final class SyslogIntake implements SyslogFramer.Sink {
 
     private static final int MESSAGES_PER_ROOM_CHECK = 256;
 
+    /// Waiting bytes that grow are shown to a tap again after so many periodic runs, which is two seconds.
+    private static final int RUNS_PER_WAITING_EVENT = 20;
+
     final SyslogFramer framer;
 
     private final TcpRelayCallbacks callbacks;
@@ -25,11 +29,15 @@ final class SyslogIntake implements SyslogFramer.Sink {
     private final SyslogBacklogs backlogs;
     private final BooleanSupplier readWhileFull;
     private SyslogCopy.@Nullable Sink copy;
+    private @Nullable SyslogTap tap;
+    private int shownWaiting;
+    private int waitingRuns;
     private long waitingBytesBeforeRead;
     private int uncountedMessages;
     private int uncountedDrops;
     private int uncountedMalformed;
     private int reportedHeldBytes;
+    private @Nullable DetectedFraming reportedFraming;
 
     /// @param readWhileFull whether the Device is read only so that what is lost is counted
     SyslogIntake(
@@ -58,10 +66,25 @@ final class SyslogIntake implements SyslogFramer.Sink {
 
     /// To be called before the framer runs.
     void chooseReceivers() {
+        tap = SyslogTap.of(callbacks, framer, backlogs);
         if (hasRoom()) {
             backlogs.chooseReceivers();
         } else {
             backlogs.clearReceivers();
+        }
+    }
+
+    /// As [SyslogFramer#read].
+    boolean read(ByteBuf data) {
+        return tap == null ? framer.read(data) : tap.read(data, this::uncountedMessages);
+    }
+
+    /// Called in each periodic run in which the end of a message is overdue.
+    void onOverdue() {
+        if (tap == null) {
+            waitingRuns = 0;
+        } else if (waitingRuns++ % RUNS_PER_WAITING_EVENT == 0) {
+            shownWaiting = tap.showWaiting(shownWaiting);
         }
     }
 
@@ -79,6 +102,10 @@ final class SyslogIntake implements SyslogFramer.Sink {
         // With its origin a tiny message is many times as long, so one read can add much.
         if (++uncountedMessages % MESSAGES_PER_ROOM_CHECK == 0 && !hasRoom()) {
             backlogs.clearReceivers();
+        }
+        if (tap != null) {
+            shownWaiting = 0;
+            tap.onMessage(in, start, length);
         }
         int receivers = backlogs.receivers();
         // It stays counted as dropped also if no buffer can be allocated.
@@ -118,6 +145,14 @@ final class SyslogIntake implements SyslogFramer.Sink {
 
         if (bytes > 0 || uncountedMessages > 0) {
             callbacks.onReceived(bytes, uncountedMessages, nowNanos);
+        }
+        if (tap != null) {
+            tap.onRunEnded(uncountedMessages - uncountedDrops - uncountedMalformed);
+        }
+        var framing = framer.detected();
+        if (framing != null && framing != reportedFraming) {
+            reportedFraming = framing;
+            callbacks.account().setFraming(framing);
         }
         accounting.onDropped(Trouble.GIVEN_UP, uncountedDrops, callbacks.source());
         accounting.onDropped(RejectionCause.BAD_REQUEST.code(), uncountedMalformed, callbacks.source());

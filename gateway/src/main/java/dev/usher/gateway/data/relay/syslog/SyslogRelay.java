@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.MissingSeparator;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.BacklogOwner;
@@ -147,7 +148,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         }
         try {
             intake.chooseReceivers();
-            boolean valid = framer.read(data);
+            boolean valid = intake.read(data);
             ReadTurns.onFramed(device.channel(), bytes, intake.uncountedMessages());
             return valid ? intake.uncountedMessages() : PacedInput.MALFORMED;
         } finally {
@@ -158,9 +159,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
 
     private void onFramed() {
         if (paced.isMalformed()) {
-            setCause(
-                    RejectionCause.BAD_REQUEST,
-                    "a message does not begin with its length (expected: digits and a space)");
+            setCause(framer.opening().cause(), framer.opening().problem());
             closeInput(false);
         } else if (deviceEnded && paced.isEmpty()) {
             closeInput(true);
@@ -364,6 +363,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         intake.onReadWanted();
         intake.chooseReceivers();
         framer.flush(silentNanos >= LINE_END_NANOS_MAX);
+        intake.onOverdue();
         if (incompleteNanos >= INCOMPLETE_NANOS_MAX && callbacks.isMemoryShort()) {
             framer.truncateHeld();
         }
@@ -446,6 +446,13 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             paced.place.leave();
             callbacks.onEnded(cause, detail, lastDirector, retries);
         }
+    }
+
+    /// Whether bytes have waited so long for the end of their message that the Device probably sends none.
+    public boolean lacksSeparator() {
+        return input == Input.OPEN
+                && framer.isWithinMessage()
+                && clock.at(callbacks.nowNanos()) - lastMessageNanos >= MissingSeparator.PATIENCE.toNanos();
     }
 
     public void measure(BacklogGauge gauge) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.tcp;
 import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
 import dev.usher.gateway.data.delivery.spool.Spool;
@@ -10,6 +11,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ThrottleOrder;
+import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,12 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
     void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
 
     IpAddress source();
+
+    DeviceAccount account();
+
+    /// Null unless a tap runs.
+    @Nullable
+    TapPoint tapPoint();
 
     /// Null if the listener has no spool.
     @Nullable

@@ -1,5 +1,5 @@
 // The tables of the senders with the highest rates, and of those that have paused.
-import { withQuery } from '../api.js';
+import { can, withQuery } from '../api.js';
 import { ago, duration, listing, number, size } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { muted, table } from '../ui/elements.js';
@@ -17,6 +17,14 @@ import { muted, table } from '../ui/elements.js';
 const addressCell = (address, { listener, device }) =>
   html`<a href=${withQuery('/explain', { scope: 'recent', listener, source: address })}>${address}</a> ${device}`;
 
+/** @type {(kind: 'source' | 'token', name: string, listener?: string) => unknown} */
+export const tapLink = (kind, name, listener) =>
+  html`<a href=${withQuery('/tap', { [kind]: name, listener })} aria-label="Tap ${name}">Tap</a>`;
+
+/** @param {Sender} row */
+const tapCell = ({ by, name, listener }) =>
+  by === 'tenant' ? nothing : tapLink(by === 'token' ? 'token' : 'source', name, listener);
+
 /** @param {number} value a rate that should be 0 */
 export const badRate = (value) => (value ? html`<b class="failures">${number(value)}</b>` : muted(0));
 
@@ -31,6 +39,7 @@ export function topTable({ items }, detailed) {
     ['Refused/s', ({ refused, lost }) => badRate(Math.max(0, refused - lost)), 'number labelled'],
     ['Lost/s', ({ lost }) => badRate(lost), 'number labelled'],
     detailed && ['Cause', ({ cause }) => cause && html`<code>${cause}</code>`, 'line'],
+    can('TRAFFIC_TAP') && ['Live', tapCell, 'line'],
   ];
   const rows = items.map((row) => ({ ...row, id: `${row.listener} ${row.name}` }));
   return rows.length ? table('Top senders', rows, columns) : html`<p class="muted">None in the last 6 s.</p>`;
@@ -44,6 +53,7 @@ export function silentSection({ silent, silent_total: total, gateways }) {
     ['Listener', ({ listener, gateway }) => (gateways.length > 1 ? `${listener} at ${gateway}` : listener), 'grow'],
     ['Last data', (row) => ago(row.last_seen_at).replace('Just now', 'Seconds ago'), 'number labelled'],
     ['Usual gap', (row) => `up to ${duration(row.usual_gap_ms)}`, 'number labelled'],
+    can('TRAFFIC_TAP') && ['Live', (row) => tapLink('source', row.address, row.listener), 'line'],
   ];
   const rows = silent.map((row) => ({ ...row, id: `${row.listener} ${row.address}` }));
   return html`

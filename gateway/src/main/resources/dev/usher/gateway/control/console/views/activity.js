@@ -16,6 +16,7 @@ const CLUSTER_ACTIONS = [
   'DisabledCluster',
   'DeletedCluster',
   'RebalancedCluster',
+  'StartedTap',
   'StartedRollout',
   'QueuedRollout',
   'PausedRollout',

@@ -4,6 +4,7 @@ import { ago, duration, number, size, time } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page, query, urlWith } from '../page.js';
 import { askToEdit, confirmDeletion } from '../parts/object-dialog.js';
+import { tapLink } from '../parts/senders.js';
 import { button, link, muted, notice, status, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 import { filterSelect, PagedList, searchBox } from '../ui/list.js';
@@ -32,6 +33,11 @@ const COLUMNS = [
   ['Bytes', ({ account }) => (account ? size(account.bytes) : ABSENT), 'number wide-only'],
   ['Rate', rate, 'number line labelled'],
   ['Last seen', lastSeen, 'number line labelled'],
+];
+
+const columns = () => [
+  ...COLUMNS,
+  can('TRAFFIC_TAP') && ['Live', ({ address }) => (address ? tapLink('source', address) : ABSENT), 'line'],
   ['Actions', (row) => actionsMenu(actions(row), row.name ?? row.address), 'menu'],
 ];
 
@@ -44,7 +50,7 @@ export function deviceList() {
       ${filterSelect('Order', 'sort', ORDERS)}
       ${list.summary(result, silentLink(result))}
     </div>
-    ${result.items.length ? table('Devices', list.steadyRows(result), COLUMNS, 'devices') : list.nothingFound()}
+    ${result.items.length ? table('Devices', list.steadyRows(result), columns(), 'devices') : list.nothingFound()}
     ${list.pager(result)}
     ${result.items.length ? origin(result) : nothing}
   `;
@@ -95,7 +101,7 @@ function stateCell({ state, account, address }) {
   const why =
     state === 'silent'
       ? `Usual gap: ${duration(Math.max(1000, account.usual_gap_ms))}`
-      : !account && !address && 'Has no address';
+      : (account?.awaits_separator && 'Bytes wait for a separator') || (!account && !address && 'Has no address');
   return html`${status(SEVERITIES[state], STATES[state])} ${why ? html`<p class="why">${why}</p>` : nothing}`;
 }
 

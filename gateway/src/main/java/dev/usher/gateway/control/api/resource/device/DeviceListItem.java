@@ -5,6 +5,7 @@ import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
 import java.util.ArrayList;
@@ -50,7 +51,9 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
             long lastSeenEpochMillis,
             @Nullable Long usualGapMillis,
             double messagesPerSecond,
-            double bytesPerSecond) {}
+            double bytesPerSecond,
+            @Nullable DetectedFraming framing,
+            boolean awaitsSeparator) {}
 
     /// An item for each account, and one for each Device without any.
     static List<DeviceListItem> join(List<DeviceRow> devices, List<ListenerDevices> listeners) {
@@ -141,6 +144,8 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
                 account.lastSeenEpochMillis(),
                 usualGap == null ? null : usualGap.toMillis(),
                 account.rate().messages(),
-                account.rate().bytes());
+                account.rate().bytes(),
+                account.framing(),
+                account.awaitsSeparator());
     }
 }

@@ -13,6 +13,11 @@ public interface ExchangeRecorder {
     /// Whether method, path and request id are needed when an exchange ends.
     boolean recordsRequests();
 
+    /// Whether a tap needs the type and the encoding of the body too.
+    default boolean isTapped() {
+        return false;
+    }
+
     /// Logs an error of the gateway itself.
     ///
     /// @return the cause by which the exchange ends

@@ -44,6 +44,7 @@ public final class ExchangeSummary implements CountedRequest {
     private final boolean announcesData;
 
     private @Nullable String requestId;
+    private ContentFields content = ContentFields.UNKNOWN;
     private @Nullable DirectorChoice choice;
     private @Nullable RequestSpan span;
 
@@ -134,12 +135,13 @@ public final class ExchangeSummary implements CountedRequest {
     }
 
     /// Creates the strings that only recorded requests need.
-    void keepRequestLine(HttpHead request, @Nullable String tokenHeader) {
+    void keepRequestLine(HttpHead request, @Nullable String tokenHeader, boolean tapped) {
         if (request.methodEnd > 0) {
             method = request.method(METHOD_LENGTH_MAX);
             var mask = new TokenMask(request, tokenHeader);
             path = mask.path();
             requestId = mask.requestId();
+            content = tapped ? ContentFields.of(request) : ContentFields.UNKNOWN;
         }
     }
 
@@ -391,6 +393,10 @@ public final class ExchangeSummary implements CountedRequest {
     /// The same as the last Director got it; null if that was the sender's path.
     public @Nullable String directorPath() {
         return path == null || rewrite == null ? null : rewrite.apply(path);
+    }
+
+    public ContentFields content() {
+        return content;
     }
 
     public String protocol() {

@@ -55,7 +55,8 @@ public final class HttpExchange extends RelayedExchange {
         super(client, context, startedNanos, headCompleteNanos);
         this.headRequest = request.head().methodIs("HEAD");
         if (stages().recorder().recordsRequests()) {
-            summary.keepRequestLine(request.head(), context.tokenHeader());
+            summary.keepRequestLine(
+                    request.head(), context.tokenHeader(), stages().recorder().isTapped());
         }
     }
 
