@@ -102,7 +102,7 @@ class ConsoleOverviewIT extends BrowserTestCase {
             look(page, "incidents", table, "127.0.0.5");
             page.getByLabel("Period").selectOption("7d");
             page.setViewportSize(390, 844);
-            look(page, "incidents-narrow", table, "exceed a rate limit");
+            look(page, "incidents-narrow", table, "exceeded a rate limit");
             ConsoleLocators.assertUsable(page);
             page.close();
         }

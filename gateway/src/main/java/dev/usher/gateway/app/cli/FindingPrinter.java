@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.gateway.core.verdict.Trouble;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,55 +13,93 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Formats the findings of an overview: each cause once, with its effects and its next steps below it.
-record FindingPrinter(boolean severalGateways) {
+///
+/// @param whole whether nothing may be cut
+record FindingPrinter(boolean severalGateways, boolean whole) {
+    private static final String UNCUT = "usher status | cat has all";
+    private static final int NAMES_MAX = 4;
     private static final int EFFECTS_MAX = 4;
     private static final Map<String, String> PAST = Map.of("losing", "lost", "refusing", "refused");
 
-    /// Where `linesMax` is too few, later causes lose their details before any cause is left out.
+    /// Where `linesMax` is too few, live errors and their quotes are the last to go. Each cut is marked.
     List<String> lines(List<JsonObject> findings, int linesMax) {
-        var blocks = findings.stream()
+        var groups = findings.stream()
                 .collect(Collectors.groupingBy(
                         each -> Objects.requireNonNullElse(each.getString("effect_of"), each.getString("cause")),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
                 .stream()
-                .map(this::block)
                 .toList();
-        var lines = new ArrayList<>(blocks.getFirst());
-        for (int i = 1; i < blocks.size(); i++) {
-            int later = blocks.size() - i - 1;
-            if (later > 0 && lines.size() >= linesMax - 1) {
-                lines.add(StatusPrinter.more(later + 1));
-                break;
+        var blocks =
+                new ArrayList<>(groups.stream().map(each -> block(each, true)).toList());
+        if (!whole && length(blocks) > linesMax) {
+            long errors =
+                    groups.stream().filter(each -> isLiveError(each.getFirst())).count();
+            for (int i = blocks.size() - 1; i > 0 && length(blocks) >= linesMax; i--) {
+                blocks.set(i, shortBlock(groups.get(i)));
             }
-            blocks.get(i).stream()
-                    .limit(Math.max(1, linesMax - lines.size() - later))
-                    .forEach(lines::add);
+            dropLast(blocks, Math.max(1, errors), linesMax);
+            if (length(blocks) >= linesMax) {
+                blocks.set(0, shortBlock(groups.getFirst()));
+            }
+            dropLast(blocks, 1, linesMax);
+            int dropped = groups.size() - blocks.size();
+            blocks.add(List.of(dropped > 0 ? more(dropped) : "[...] marks a cut; " + UNCUT));
+        }
+        return blocks.stream().flatMap(List::stream).toList();
+    }
+
+    private static void dropLast(List<List<String>> blocks, long kept, int linesMax) {
+        while (blocks.size() > kept && length(blocks) >= linesMax) {
+            blocks.removeLast();
+        }
+    }
+
+    private static int length(List<List<String>> blocks) {
+        return blocks.stream().mapToInt(List::size).sum();
+    }
+
+    private static boolean isLiveError(JsonObject finding) {
+        return finding.getString("severity").equals("error") && !finding.getBoolean("ended", false);
+    }
+
+    private List<String> shortBlock(List<JsonObject> group) {
+        var lines = new ArrayList<>(
+                isLiveError(group.getFirst())
+                        ? block(group, false)
+                        : block(group, false).subList(0, 1));
+        if (lines.size() < block(group, true).size()) {
+            lines.add(lines.removeLast() + " [...]");
         }
         return lines;
     }
 
+    private static String quote(JsonObject subject) {
+        return "%s said: \"%s\"".formatted(subject.getValue("director"), subject.getValue("quote"));
+    }
+
     /// @param group the findings of one cause; the first is the most urgent
-    private List<String> block(List<JsonObject> group) {
+    private List<String> block(List<JsonObject> group, boolean withAdvice) {
         var ordered = group.stream()
                 .sorted(Comparator.comparing(each -> each.getValue("effect_of") != null))
                 .toList();
         var lines = new ArrayList<>(List.of(label(group.getFirst()) + "  " + text(ordered.getFirst())));
-        ordered.stream().skip(1).limit(EFFECTS_MAX).forEach(each -> lines.add("  - " + text(each)));
-        if (group.size() > 1 + EFFECTS_MAX) {
-            lines.add("  - " + StatusPrinter.more(group.size() - 1 - EFFECTS_MAX));
+        var shown = whole ? ordered : ordered.stream().limit(1L + EFFECTS_MAX).toList();
+        shown.stream().skip(1).forEach(each -> lines.add("  - " + text(each)));
+        if (group.size() > shown.size()) {
+            lines.add("  - " + more(group.size() - shown.size()));
         }
-        group.stream()
+        shown.stream()
                 .filter(each -> each.getValue("quote") != null)
-                .limit(1)
-                .forEach(each ->
-                        lines.add("  %s said: \"%s\"".formatted(each.getValue("director"), each.getValue("quote"))));
+                .map(each -> "  " + quote(each))
+                .distinct()
+                .forEach(lines::add);
         var next = Stream.of(ordered.getFirst(), group.getFirst())
                 .map(each -> each.getString("next_step"))
                 .distinct()
                 .collect(Collectors.joining(" ", "", aboutSender(group.getFirst())));
-        if (!next.isBlank()) {
+        if (withAdvice && !next.isBlank()) {
             lines.add("  " + next.strip());
         }
         return lines;
@@ -79,8 +118,7 @@ record FindingPrinter(boolean severalGateways) {
     private String text(JsonObject finding) {
         var state = finding.getString("state");
         var gateways = finding.getJsonArray("gateways").stream().toList();
-        var others =
-                gateways.size() > 1 ? "; also at " + StatusPrinter.names(gateways.subList(1, gateways.size())) : "";
+        var others = gateways.size() > 1 ? "; also at " + names(gateways.subList(1, gateways.size())) : "";
         boolean located = severalGateways && !state.equals("all_delivered") && !state.equals("stale");
         return finding.getString("text") + (located ? " [" + gateways.getFirst() + others + "]" : "");
     }
@@ -95,9 +133,28 @@ record FindingPrinter(boolean severalGateways) {
         if ("no_separator".equals(finding.getValue("code"))) {
             return " See: usher tap --source " + sender;
         }
+        if (Trouble.GIVEN_UP.equals(finding.getString("code"))) {
+            return " See: usher get incidents";
+        }
         if (finding.getValue("director") == null) {
             return " See: usher explain --refused --source " + sender;
         }
         return finding.getString("unit").equals("messages") ? " The Device is " + sender + "." : "";
+    }
+
+    static String names(List<?> names) {
+        return names.isEmpty()
+                ? "none"
+                : names.stream()
+                        .limit(NAMES_MAX)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(
+                                ", ",
+                                "",
+                                names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
+    }
+
+    static String more(int count) {
+        return "and " + count + " more; " + UNCUT;
     }
 }

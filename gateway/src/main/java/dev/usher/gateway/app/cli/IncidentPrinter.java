@@ -86,18 +86,31 @@ final class IncidentPrinter {
                 .put("KIND", incident.getValue("kind"))
                 .put("EFFECT", incident.getValue("effect"))
                 .put("CAUSE", incident.getValue("cause"))
-                .put("SENDERS", senders(incident));
+                .put("SENDERS", senders(incident))
+                .put("DIRECTOR", director(incident));
+    }
+
+    private static @Nullable String director(JsonObject incident) {
+        return incident.getValue("quote") == null
+                ? incident.getString("director")
+                : "%s said: \"%s\"".formatted(incident.getValue("director"), incident.getValue("quote"));
     }
 
     private static @Nullable String senders(JsonObject incident) {
         var senders = AdminApiClient.objects(incident, "senders");
+        long rest = incident.getLong("amount")
+                - senders.stream()
+                        .limit(NAMED_MAX)
+                        .mapToLong(each -> each.getLong("amount"))
+                        .sum();
+        var others = rest > 0 ? ", other or unknown senders (" + FigureFormat.number((double) rest) + ")" : "";
         return senders.isEmpty()
                 ? null
                 : senders.stream()
                         .limit(NAMED_MAX)
                         .map(each -> TopCommand.sender(each, "address") + " ("
                                 + FigureFormat.number(each.getDouble("amount")) + ")")
-                        .collect(Collectors.joining(", ", "", senders.size() > NAMED_MAX ? " and more" : ""));
+                        .collect(Collectors.joining(", ", "", others));
     }
 
     private static boolean isInMemory(JsonObject page) {

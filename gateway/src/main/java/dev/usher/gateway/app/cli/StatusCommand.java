@@ -37,7 +37,8 @@ final class StatusCommand extends WatchableCommand {
 
     @Override
     String text(JsonObject figures) {
-        return StatusPrinter.format(figures, context().ticker().epochMillis());
+        return StatusPrinter.format(
+                figures, context().ticker().epochMillis(), context().terminal().console() == null);
     }
 
     @Override

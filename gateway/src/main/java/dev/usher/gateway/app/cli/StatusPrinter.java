@@ -12,19 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Formats an overview in at most 20 lines.
+/// Formats an overview, for a terminal in at most 20 lines.
 final class StatusPrinter {
     private static final int LINES_MAX = 20;
     private static final int FINDING_LINES_MAX = 11;
-    private static final int NAMES_MAX = 4;
     private static final List<@Nullable Object> HEADER = List.of(
             "LISTENER", "COUNTS", "IN/S", "BYTES/S", "DELIVERED/S", "REFUSED/S", "LOST/S", "WAITING", "SPOOLED");
 
     private StatusPrinter() {}
 
-    static String format(JsonObject overview, long nowMillis) {
+    static String format(JsonObject overview, long nowMillis, boolean whole) {
         var findings = AdminApiClient.objects(overview, "findings");
-        var printer = new FindingPrinter(overview.getJsonArray("gateways").size() > 1);
+        var printer = new FindingPrinter(overview.getJsonArray("gateways").size() > 1, whole);
         var lines = new ArrayList<>(printer.lines(findings, FINDING_LINES_MAX));
         if (overview.getValue("earlier") instanceof JsonObject earlier) {
             lines.add(IncidentPrinter.earlierLine(earlier, nowMillis));
@@ -34,9 +33,10 @@ final class StatusPrinter {
         if (overview.getValue("senders") instanceof JsonObject senders) {
             footer.addAll(senders(senders, nowMillis));
         }
-        footer.add(
-                "Gateways: " + names(overview.getJsonArray("gateways").stream().toList()));
-        lines.addAll(listeners(overview, LINES_MAX - lines.size() - footer.size()));
+        footer.add("Gateways: "
+                + FindingPrinter.names(
+                        overview.getJsonArray("gateways").stream().toList()));
+        lines.addAll(listeners(overview, whole ? Integer.MAX_VALUE : LINES_MAX - lines.size() - footer.size()));
         lines.addAll(footer);
         return lines.stream().map(ControlCharacterEscaper::escapeLine).collect(Collectors.joining("\n", "", "\n"));
     }
@@ -47,7 +47,7 @@ final class StatusPrinter {
                 .map(each -> each.getValue("listener"))
                 .toList();
         var all = AdminApiClient.objects(overview, "listeners");
-        int shown = all.size() < linesMax ? all.size() : linesMax - 2;
+        int shown = all.size() < linesMax ? all.size() : Math.max(0, linesMax - 2);
         var first = all.stream()
                 .sorted(Comparator.<JsonObject, Boolean>comparing(each -> !troubled.contains(each.getValue("name")))
                         .thenComparingInt(each -> troubled.indexOf(each.getValue("name")))
@@ -57,7 +57,8 @@ final class StatusPrinter {
                 .toList();
         var table = TextTable.format(HEADER, new JsonArray(first), StatusPrinter::row)
                 .lines();
-        return Stream.concat(table, shown < all.size() ? Stream.of(more(all.size() - shown)) : Stream.empty())
+        return Stream.concat(
+                        table, shown < all.size() ? Stream.of(FindingPrinter.more(all.size() - shown)) : Stream.empty())
                 .toList();
     }
 
@@ -98,23 +99,8 @@ final class StatusPrinter {
                 .toList();
         long unlisted = senders.getLong("silent_total") - silent.size();
         return List.of(
-                "Top senders: " + names(top),
-                "Paused: " + names(silent) + (unlisted > 0 ? " and " + unlisted + " more; see usher top" : ""));
-    }
-
-    static String names(List<?> names) {
-        return names.isEmpty()
-                ? "none"
-                : names.stream()
-                        .limit(NAMES_MAX)
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(
-                                ", ",
-                                "",
-                                names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
-    }
-
-    static String more(int count) {
-        return "and " + count + " more; -o json has all";
+                "Top senders: " + FindingPrinter.names(top),
+                "Paused: " + FindingPrinter.names(silent)
+                        + (unlisted > 0 ? " and " + unlisted + " more; see usher top" : ""));
     }
 }

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The sums of an incident that can still grow. *Not thread-safe.*
 final class Episode {
@@ -17,6 +18,8 @@ final class Episode {
     private long amount;
     private long lastStep = Long.MIN_VALUE;
     private String cause = "";
+    private @Nullable String quote;
+    private boolean spoolWasFull;
     private Finding.Subject subject = Finding.Subject.GATEWAY;
 
     /// One step of the sampler, whose number is higher than that of the step before it.
@@ -46,6 +49,18 @@ final class Episode {
     void explain(Finding finding) {
         cause = finding.words().cause();
         subject = finding.subject();
+        quote = finding.circumstances().quote();
+    }
+
+    /// Whether `finding` has a cause, a Director or an answer that the episode lacks.
+    boolean learnsFrom(Finding finding) {
+        return !hasCause()
+                || subject.director() == null && finding.subject().director() != null
+                || quote == null && finding.circumstances().quote() != null;
+    }
+
+    void noteFullSpool() {
+        spoolWasFull = true;
     }
 
     /// @param effect with `%s` for the amount and its unit
@@ -62,8 +77,11 @@ final class Episode {
                 (hasCause() ? subject.clusters() : listener.clusters())
                         .stream().map(ClusterName::value).toList(),
                 director == null ? null : director.value(),
+                quote,
                 hasCode ? subject.code() : null,
-                hasCause() ? cause : "Directors of " + listener.name() + " did not take them at once",
+                hasCause()
+                        ? cause + (spoolWasFull ? ", and the spool was full" : "")
+                        : "Directors of " + listener.name() + " did not take them at once",
                 effect.replace("%s", unit.of(amount)),
                 amount,
                 unit,

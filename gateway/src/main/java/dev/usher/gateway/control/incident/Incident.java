@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endedEpochMillis when it last occurred; it is never earlier in a later state of the same incident
 /// @param listener null for an unclean end unless exactly one listener had messages in memory
 /// @param director the last one that was at fault
+/// @param quote its words, which are untrusted text
 /// @param code as in a finding; null unless traffic was lost or refused
 /// @param effect the amount in words, as in `lost 9,206 messages`
 /// @param senders the most affected first
@@ -29,6 +30,7 @@ public record Incident(
         @Nullable String listener,
         List<String> clusters,
         @Nullable String director,
+        @Nullable String quote,
         @Nullable String code,
         String cause,
         String effect,
@@ -66,6 +68,25 @@ public record Incident(
         return other.endedEpochMillis > endedEpochMillis || other.amount > amount ? other : this;
     }
 
+    Incident withCause(String other) {
+        return new Incident(
+                id,
+                gateway,
+                kind,
+                startedEpochMillis,
+                endedEpochMillis,
+                listener,
+                clusters,
+                director,
+                quote,
+                code,
+                other,
+                effect,
+                amount,
+                unit,
+                senders);
+    }
+
     String encode() {
         return RecordEncoder.encode(this).encode();
     }
@@ -83,6 +104,7 @@ public record Incident(
                     json.getString("listener"),
                     json.getJsonArray("clusters").stream().map(Object::toString).toList(),
                     json.getString("director"),
+                    json.getString("quote"),
                     json.getString("code"),
                     required(json, "cause"),
                     required(json, "effect"),

@@ -2,38 +2,63 @@ package dev.usher.gateway.control.incident;
 
 import dev.usher.gateway.core.verdict.FigureFormat;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says the worst of some incidents in one line, for `usher status` and the Overview.
 ///
 /// @param withSenders whether the reader may see addresses
 public record IncidentSummary(long nowEpochMillis, boolean withSenders) {
-    private static final int KINDS_MAX = 2;
+    /// Certain losses come before possible and partial ones.
+    public static final Comparator<Incident> WORST_FIRST = Comparator.comparing(Incident::kind)
+            .thenComparing(each -> !verb(each).equals("lost "))
+            .thenComparing(Incident::amount, Comparator.reverseOrder())
+            .thenComparing(Incident.LATEST_FIRST);
 
-    /// Names the largest incident of each of the two worst kinds, and the last unclean end. Empty without incidents.
+    /// Gives the totals of several losses, the worst incident, and the last unclean end. Empty without incidents.
     public String of(List<Incident> incidents) {
-        var largest = Stream.of(Incident.Kind.values())
-                .flatMap(kind -> incidents.stream()
-                        .filter(each -> each.kind() == kind)
-                        .max(Comparator.comparingLong(Incident::amount).thenComparingLong(Incident::endedEpochMillis))
-                        .stream())
-                .limit(KINDS_MAX);
+        var sorted = incidents.stream().sorted(WORST_FIRST).toList();
+        var losses = sorted.stream()
+                .filter(each -> each.kind() == Incident.Kind.LOSS)
+                .toList();
         var lastEnd = incidents.stream()
                 .filter(each -> each.kind() == Incident.Kind.UNCLEAN_END)
                 .min(Incident.LATEST_FIRST);
-        var named = Stream.concat(largest, lastEnd.stream())
+        var named = Stream.concat(sorted.stream().limit(1), lastEnd.stream())
                 .distinct()
                 .map(this::describe)
                 .toList();
         int others = incidents.size() - named.size();
-        return String.join("; ", named) + (others > 0 ? "; and " + others + " more" : "");
+        return (losses.size() > 1 ? "in all " + totals(losses) + "; the worst: " : "")
+                + String.join("; ", named)
+                + (others > 0 ? "; and " + others + " more" : "");
+    }
+
+    private static String totals(List<Incident> losses) {
+        return losses.stream()
+                .collect(Collectors.groupingBy(
+                        each -> verb(each) + each.unit(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(alike -> verb(alike.getFirst())
+                        + alike.getFirst()
+                                .unit()
+                                .of(alike.stream().mapToLong(Incident::amount).sum()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /// The effect of a loss without the amount that ends it.
+    private static String verb(Incident loss) {
+        return loss.effect().replace(loss.unit().of(loss.amount()), "");
     }
 
     private String describe(Incident incident) {
         var ago = FigureFormat.time(Math.max(0, nowEpochMillis - incident.endedEpochMillis()) / 1000) + " ago";
         if (incident.kind() == Incident.Kind.UNCLEAN_END) {
-            return "unclean end of %s %s, which %s".formatted(incident.gateway(), ago, incident.effect());
+            return "unclean end of %s %s: it %s (%s)"
+                    .formatted(incident.gateway(), ago, incident.effect(), incident.cause());
         }
         return "%s%s until %s (%s)"
                 .formatted(

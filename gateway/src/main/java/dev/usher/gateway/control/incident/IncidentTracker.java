@@ -65,8 +65,9 @@ final class IncidentTracker {
                         .toList(),
                 null,
                 null,
+                null,
                 LivenessFile.CAUSE,
-                effect,
+                amount == 0 ? effect : effect + ", which may be lost",
                 amount,
                 TrafficUnit.MESSAGES,
                 senders.largest());

@@ -48,7 +48,7 @@ final class IncidentWriter {
     IncidentWriter(GatewayInstance self, @Nullable StoredIncidents store, @Nullable Path path, Ticker ticker) {
         this.store = store;
         this.folder = path == null ? null : new IncidentFolder(path.toAbsolutePath());
-        this.liveness = folder == null ? null : new LivenessFile(folder, self);
+        this.liveness = folder == null ? null : new LivenessFile(folder, self, ticker.epochMillis());
         this.ticker = ticker;
         this.known = new IncidentSet(ticker);
         this.unsaved = new IncidentSet(ticker);

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.incident;
 
+import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
 import dev.usher.gateway.core.verdict.ListenerFigures;
@@ -100,6 +101,10 @@ final class ListenerEpisodes {
             return Optional.empty();
         }
         episode.explain(judged.finding());
+        var spool = listener.spool();
+        if (spool != null && spool.state() == SpoolBacklog.State.FULL && judged.isForLackOfRoom()) {
+            episode.noteFullSpool();
+        }
         return Optional.of(episode.toIncident(listener, trouble.unit(), judged.verb() + " %s"));
     }
 
@@ -115,17 +120,16 @@ final class ListenerEpisodes {
         return episode.toIncident(listener, listener.unit(), "delivered %s while on the fallback");
     }
 
-    /// Keeps the first cause, as every episode ends with a replay.
+    /// Keeps the first cause that names a Director or its answer, as every episode ends with a replay.
     private Incident addSpooled(ListenerFigures listener, long spooled) {
         var episode = episode(Incident.Kind.SPOOLING, Incident.Kind.SPOOLING);
         addShared(episode, listener, spooled);
-        if (!episode.hasCause()) {
-            findings(Finding.State.SPOOLING)
-                    .filter(each -> each.needsAttention()
-                            && listener.name().equals(each.subject().listener()))
-                    .findFirst()
-                    .ifPresent(episode::explain);
-        }
+        findings(Finding.State.SPOOLING)
+                .filter(each -> each.needsAttention()
+                        && listener.name().equals(each.subject().listener()))
+                .findFirst()
+                .filter(episode::learnsFrom)
+                .ifPresent(episode::explain);
         return episode.toIncident(listener, listener.unit(), "spooled %s");
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,13 @@ final class LivenessFile {
     private final GatewayInstance self;
     private final Path path;
     private @Nullable FileChannel channel;
+    private final long startEpochMillis;
 
-    LivenessFile(IncidentFolder folder, GatewayInstance self) {
+    /// Whether another process ran beside this one, so that the gateway was not down.
+    private boolean overlapped;
+
+    LivenessFile(IncidentFolder folder, GatewayInstance self, long startEpochMillis) {
+        this.startEpochMillis = startEpochMillis;
         this.folder = folder;
         this.self = self;
         this.path = folder.path().resolve(self.process() + SUFFIX);
@@ -90,6 +96,7 @@ final class LivenessFile {
             // Closing a second channel to its own file would release this process's lock.
             running |= !other.equals(path) && !collect(other, onUncleanEnd);
         }
+        overlapped |= running;
         return running;
     }
 
@@ -100,9 +107,11 @@ final class LivenessFile {
             }
             var incident = IncidentFolder.readFile(other).orElse(null);
             if (incident == null) {
-                incident = ofDamaged(other);
+                incident = withDowntime(ofDamaged(other));
                 Files.delete(other);
             } else {
+                incident = withDowntime(incident);
+                overwrite(file, incident);
                 Files.move(other, folder.fileOf(incident.id()), StandardCopyOption.ATOMIC_MOVE);
             }
             onUncleanEnd.accept(incident);
@@ -113,6 +122,16 @@ final class LivenessFile {
         } catch (OverlappingFileLockException _) {
             return false;
         }
+    }
+
+    private Incident withDowntime(Incident end) {
+        return overlapped || startEpochMillis <= end.endedEpochMillis()
+                ? end
+                : end.withCause("%s; it was down from about %s to %s, and what was sent meanwhile is not counted"
+                        .formatted(
+                                CAUSE,
+                                Instant.ofEpochSecond(end.endedEpochMillis() / 1000),
+                                Instant.ofEpochSecond(startEpochMillis / 1000)));
     }
 
     /// A power loss can leave the file without its content.
@@ -126,6 +145,7 @@ final class LivenessFile {
                 written,
                 null,
                 List.of(),
+                null,
                 null,
                 null,
                 CAUSE,

@@ -19,14 +19,16 @@ record StoredFinding(
         @Nullable Long secondsUntilFull,
         @Flattened Finding.Subject subject,
         @Flattened Finding.Circumstances circumstances) {
-    static final Comparator<StoredFinding> WORST_FIRST = byRank(StoredFinding::severity, Finding.Severity.values())
-            .thenComparing(byRank(StoredFinding::state, Finding.State.values()))
-            .thenComparingDouble(each -> -each.rate);
+    private static final Comparator<StoredFinding> BY_RANKS = byRank(StoredFinding::severity, Finding.Severity.values())
+            .thenComparing(byRank(StoredFinding::state, Finding.State.values()));
 
-    /// Leaves notes at the end.
+    static final Comparator<StoredFinding> WORST_FIRST = BY_RANKS.thenComparingDouble(each -> -each.rate);
+
+    /// Leaves notes at the end. Rates do not count, so that findings keep their places.
     static final Comparator<StoredFinding> LIVE_FIRST = Comparator.comparing(StoredFinding::isNote)
             .thenComparing(each -> each.circumstances.ended())
-            .thenComparing(WORST_FIRST);
+            .thenComparing(BY_RANKS)
+            .thenComparing(each -> each.words.cause());
 
     static StoredFinding of(Finding finding) {
         return new StoredFinding(

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ListenerFigures.Step;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param down its clusters that have neither a Director nor a fallback
 record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advice advice) {
+    private static final String SPOOL_FAULTY = "spool_faulty";
+
     Stream<Finding> all() {
         var spool = listener.spool();
         if (spool == null || spool.state() == SpoolBacklog.State.EMPTY) {
@@ -36,9 +39,9 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
         var seconds = secondsUntil(1, fill);
         var effect = "holding " + listener.unit().of(now.waiting()) + " in memory";
         if (listener.unit() == TrafficUnit.MESSAGES) {
-            effect += full ? ", with no room for more" : forecast(seconds);
+            effect += full ? ", and a queue has reached its limit of size or time" : forecast(seconds);
         }
-        return Stream.of(new Finding(
+        return Stream.of(withFailedExport(new Finding(
                 Finding.State.HOLDING,
                 full ? Finding.Severity.ERROR : Finding.Severity.WARNING,
                 subject(listener.clusters().stream()
@@ -47,7 +50,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                 words(effect),
                 rate(),
                 listener.unit(),
-                seconds));
+                seconds)));
     }
 
     private Finding spooling(SpoolBacklog spool) {
@@ -70,7 +73,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                     listener.unit(),
                     null);
         }
-        return new Finding(
+        return withFailedExport(new Finding(
                 Finding.State.SPOOLING,
                 Finding.Severity.WARNING,
                 subject(listener.clusters()),
@@ -78,7 +81,53 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                         + (down.isEmpty() && trend.grows() ? " while the backlog grows" : "") + forecast(seconds)),
                 rate(),
                 listener.unit(),
-                seconds);
+                seconds));
+    }
+
+    /// Whether the cause of a backlog is what its exports have met.
+    static boolean blamesExports(Finding backlog) {
+        var code = backlog.subject().code();
+        return code != null && !code.equals(SPOOL_FAULTY) && backlog.unit() == TrafficUnit.MESSAGES;
+    }
+
+    private Finding withFailedExport(Finding backlog) {
+        var trouble = down.isEmpty() ? failedExport() : null;
+        if (trouble == null) {
+            return backlog;
+        }
+        var answers = new TroubleCourse(trouble, listener.steps()).inLast(ListenerFigures.STEPS);
+        var words = TroubleWords.ofExport(trouble);
+        return new Finding(
+                backlog.state(),
+                backlog.severity(),
+                new Finding.Subject(
+                        listener.name(), backlog.subject().clusters(), trouble.publicCode(), null, answers.director()),
+                new Finding.Words(
+                        words.cause(listener.name(), false),
+                        backlog.words().effect(),
+                        advice.of(words.nextStep(), words.remedies())),
+                backlog.rate(),
+                backlog.unit(),
+                backlog.secondsUntilFull(),
+                new Finding.Circumstances(false, null, answers.quote()));
+    }
+
+    /// The latest one, unless it has ended and a Director has since taken messages or stopped answering.
+    private @Nullable Trouble failedExport() {
+        boolean outdated = false;
+        for (var step : listener.steps().reversed()) {
+            var failed = step.troubles().keySet().stream()
+                    .filter(listener::repeats)
+                    .max(Comparator.comparing(Trouble::code))
+                    .orElse(null);
+            if (failed != null) {
+                return outdated && new TroubleCourse(failed, listener.steps()).hasEnded(Trouble.Occurrences::all)
+                        ? null
+                        : failed;
+            }
+            outdated |= step.obstacle() != null || step.flow().delivered().count() > 0;
+        }
+        return null;
     }
 
     /// For a spool that is full or faulty.
@@ -91,7 +140,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                         advice.of("Raise spool.size.", List.of(Advice.Remedy.BRING_BACK)))
                 : new Finding.Words(name + " cannot use its disk", content(spool), "Mend the disk: " + spool.fault());
         var subject = subject(listener.clusters());
-        var code = spool.fault() == null ? null : "spool_faulty";
+        var code = spool.fault() == null ? null : SPOOL_FAULTY;
         return new Finding(
                 Finding.State.SPOOLING,
                 Finding.Severity.ERROR,

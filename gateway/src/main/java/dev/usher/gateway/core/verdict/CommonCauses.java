@@ -21,7 +21,7 @@ record CommonCauses(Map<Finding, ClusterFigures> outages) {
             RejectionCause.DIRECTOR_TIMEOUT.code());
 
     /// What follows when Directors take less than comes in.
-    private static final Set<String> SHORTAGE_CODES = Set.of(
+    static final Set<String> SHORTAGE_CODES = Set.of(
             Trouble.GIVEN_UP,
             Trouble.ABANDONED,
             Trouble.COPY_DROPPED,
@@ -86,9 +86,8 @@ record CommonCauses(Map<Finding, ClusterFigures> outages) {
     }
 
     private static boolean isBacklog(Finding finding) {
-        // A spool with a code has a fault of its own.
         return finding.needsAttention()
-                && finding.subject().code() == null
+                && (finding.subject().code() == null || BacklogFindings.blamesExports(finding))
                 && (finding.state() == Finding.State.HOLDING || finding.state() == Finding.State.SPOOLING);
     }
 

@@ -76,6 +76,11 @@ public record ListenerFigures(
         return flowOf(last(PRESENT_STEPS)).times(1 / secondsOf(last(PRESENT_STEPS)));
     }
 
+    /// Whether it met an export of the gateway itself, which keeps the messages and sends them again.
+    boolean repeats(Trouble trouble) {
+        return !trouble.lost() && unit == TrafficUnit.MESSAGES && trouble.unit() == TrafficUnit.REQUESTS;
+    }
+
     Optional<SuspectMessages> lastSuspect() {
         return steps.reversed().stream()
                 .flatMap(step -> Stream.ofNullable(step.suspect()))

@@ -7,6 +7,12 @@ import java.util.List;
 /// @param finding in the past tense
 /// @param verb what happened to the traffic, as in `possibly lost`
 public record SenderTrouble(Trouble trouble, Finding finding, String verb) {
+    /// Whether a spool with room would have prevented it.
+    public boolean isForLackOfRoom() {
+        return CommonCauses.SHORTAGE_CODES.contains(trouble.code())
+                && !trouble.code().equals(Trouble.COPY_DROPPED);
+    }
+
     public static List<SenderTrouble> of(ListenerFigures listener) {
         return new TroubleFindings(listener, listener.clusters(), new Advice(List.of(), false)).ofSenders();
     }

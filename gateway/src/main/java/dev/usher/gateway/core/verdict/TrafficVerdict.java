@@ -74,9 +74,11 @@ public final class TrafficVerdict {
                 .filter(each -> each.hasNoDirector() && each.fallback() == null)
                 .toList();
         var advice = new Advice(settings, !own.isEmpty());
+        var backlogs = new BacklogFindings(listener, down, advice).all().toList();
         return Stream.of(
-                        new TroubleFindings(listener, suspects, advice).all(),
-                        new BacklogFindings(listener, down, advice).all(),
+                        new TroubleFindings(listener, suspects, advice)
+                                .all(backlogs.stream().noneMatch(BacklogFindings::blamesExports)),
+                        backlogs.stream(),
                         slowed(listener))
                 .flatMap(each -> each)
                 .toList();

@@ -19,11 +19,12 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     /// In a large fleet some Agent always restarts during a request.
     private static final double ABANDONED_SHARE_MIN = 0.01;
 
-    Stream<Finding> all() {
+    /// @param withRepeats false if the finding of a backlog tells of the repeated exports
+    Stream<Finding> all(boolean withRepeats) {
         return listener.steps().stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
-                .filter(this::matters)
+                .filter(each -> matters(each) && (withRepeats || !listener.repeats(each)))
                 .map(each -> finding(each, false));
     }
 
@@ -31,6 +32,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
         return listener.steps().stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
+                .filter(each -> !listener.repeats(each))
                 .filter(each ->
                         matters(each) && (concernsSenders(each) || course(each).isSteady()))
                 .map(each ->
@@ -106,8 +108,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 trouble.publicCode(),
                 sender == null ? null : sender.toString(),
                 minute.director());
+        var unlessLost = listener.repeats(trouble) ? Finding.State.HOLDING : Finding.State.REFUSING;
         return new Finding(
-                trouble.lost() ? Finding.State.LOSING : Finding.State.REFUSING,
+                trouble.lost() ? Finding.State.LOSING : unlessLost,
                 severity(trouble, words.nature(), now, ended),
                 suspect.map(each -> each.namedIn(subject)).orElse(subject),
                 new Finding.Words(words.cause(listener.name(), ended), effect, nextStep(words, minute, ended)),
@@ -125,7 +128,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
 
     /// In the present and in the past.
     private List<String> verbs(Trouble trouble) {
-        if (listener.unit() == TrafficUnit.MESSAGES && trouble.unit() == TrafficUnit.REQUESTS) {
+        if (listener.repeats(trouble)) {
             return List.of("repeating", "repeated");
         }
         if (TroubleWords.isRedirect(trouble)) {
@@ -154,6 +157,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     }
 
     private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount, boolean ended) {
+        if (listener.repeats(trouble)) {
+            return ended ? Finding.Severity.ACTIVE : Finding.Severity.WARNING;
+        }
         var delivered = ListenerFigures.flowOf(listener.last(ListenerFigures.PRESENT_STEPS))
                 .delivered();
         var byShare = presentCount > delivered.count() && nature != Nature.PARTIAL

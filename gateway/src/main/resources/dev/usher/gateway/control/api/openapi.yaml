@@ -2740,14 +2740,15 @@ components:
         items: {type: array, items: {$ref: "#/components/schemas/Incident"}}
         next_cursor: {type: [string, "null"]}
         total: {type: integer}
-        summary: {type: string, description: "The worst incidents of all pages in one line; empty if there are none"}
+        summary: {type: string, description: "The total losses and the worst incident of all pages in one line; empty if there are none"}
+        worst: {type: array, items: {$ref: "#/components/schemas/Incident"}, description: The three worst of all pages}
         kept_in: {enum: [store, folder, memory]}
         since: {type: string, format: date-time, description: Nothing is known of the time before}
         limit_reached: {type: boolean, description: Then only the largest of the older incidents are kept}
         store_unavailable: {type: boolean, description: Then incidents of other gateways and of earlier processes may be missing}
     Incident:
       type: object
-      required: [id, gateway, kind, started_at, ended_at, ongoing, listener, clusters, director, code, cause, effect, amount, unit, senders]
+      required: [id, gateway, kind, started_at, ended_at, ongoing, listener, clusters, director, quote, code, cause, effect, amount, unit, senders]
       properties:
         id: {type: string}
         gateway: {type: string}
@@ -2758,6 +2759,7 @@ components:
         listener: {type: [string, "null"], description: Null for an unclean end unless exactly one listener had messages in memory}
         clusters: {type: array, items: {type: string}}
         director: {type: [string, "null"], description: One that was at fault}
+        quote: {type: [string, "null"], description: The words of that Director}
         code: {type: [string, "null"], description: "As the code of a finding, for a loss or refusal"}
         cause: {type: string}
         effect: {type: string, description: The amount in words}

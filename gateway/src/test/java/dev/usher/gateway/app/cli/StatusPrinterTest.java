@@ -48,6 +48,38 @@ class StatusPrinterTest {
     }
 
     @Test
+    void quotesOutlastAdviceInAnOrderThatIgnoresRatesAndAPipeGetsAll() {
+        var figures = new SampleFigures();
+        for (int round = 0; round < 15; round++) {
+            int i = round % 5;
+            figures.fails(
+                    lost("status_40" + i),
+                    new Trouble.Occurrences(1L + i, 1, null, new DirectorName("a"), Map.of(), "q" + i),
+                    0,
+                    1);
+        }
+        var overview = new FixedOverview();
+        overview.listeners = List.of(figures.build());
+
+        assertThat(status(overview)).containsSubsequence("q0", "q1", "q2", "q3", "q4", "[...]");
+        assertThat(status(overview, true)).contains("q4").doesNotContain("[...]", "has all");
+    }
+
+    @Test
+    void messagesThatWereGivenUpLeadToTheIncidents() {
+        var overview = new FixedOverview();
+        overview.listeners = List.of(new SampleFigures()
+                .fails(lost(Trouble.GIVEN_UP), true, 0, 1)
+                .holds(9, 1)
+                .holds(9, 1)
+                .build());
+
+        assertThat(status(overview))
+                .contains("See: usher get incidents", "limit of size or time")
+                .doesNotContain("explain");
+    }
+
+    @Test
     void anOutageIsOneFindingWithItsEffectsBelowIt() {
         var overview = new FixedOverview();
         overview.clusters = List.of(SampleFigures.DOWN);
@@ -111,6 +143,10 @@ class StatusPrinterTest {
     }
 
     private static String status(FixedOverview overview) {
+        return status(overview, false);
+    }
+
+    private static String status(FixedOverview overview, boolean whole) {
         var estate = EstateOverviews.alone(
                 new LocalGateway(
                         GatewayInstance.parse("edge"),
@@ -124,6 +160,7 @@ class StatusPrinterTest {
 
         return StatusPrinter.format(
                 RecordEncoder.encode(OverviewSum.of(estate, null, true)).put("senders", RecordEncoder.encode(senders)),
-                0);
+                0,
+                whole);
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +61,11 @@ class IncidentLogIT {
 
         var end = process("b", null).log.uncleanEnd().orElseThrow();
 
-        assertThat(end.effect()).isEqualTo("had about 4,505 messages only in memory");
+        assertThat(end.effect()).isEqualTo("had about 4,505 messages only in memory, which may be lost");
         assertThat(end.endedEpochMillis()).isEqualTo(lastAlive);
+        assertThat(end.cause())
+                .containsSubsequence(
+                        "down from", " to " + Instant.ofEpochSecond(time.epochMillis() / 1000), "not counted");
         var third = process("c", null);
         assertThat(third.log.uncleanEnd()).isEmpty();
         assertThat(third.incidents()).containsExactly(end);

@@ -68,7 +68,10 @@ class IncidentProcessesIT {
             Eventually.holds(
                     "the incidents are read", LIMIT, () -> !effects(last).isEmpty());
             assertThat(effects(last))
-                    .containsExactly("lost 77 messages", "lost 1 message", "had about 4,505 messages only in memory");
+                    .containsExactly(
+                            "lost 77 messages",
+                            "lost 1 message",
+                            "had about 4,505 messages only in memory, which may be lost");
             assertThat(last.adminApi().metric("usher_unclean_end_timestamp_seconds"))
                     .isZero();
         }

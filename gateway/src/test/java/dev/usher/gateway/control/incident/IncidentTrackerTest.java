@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ClusterFigures;
 import dev.usher.gateway.core.verdict.SampleFigures;
@@ -21,6 +22,46 @@ class IncidentTrackerTest {
     private final FakeTicker time = new FakeTicker();
     private final long start = time.epochMillis();
     private final ObservedProcess process = new ObservedProcess("edge a", null, null, time);
+
+    @Test
+    void theSummaryBeginsWithTheTotalsOfLoss() {
+        process.loses(2);
+        process.delivers(31);
+        process.loses(1);
+        process.steps(
+                5, each -> each.fails(new Trouble(true, Trouble.TRUNCATED, TrafficUnit.MESSAGES, null), true, 0, 1));
+
+        assertThat(new IncidentSummary(time.epochMillis(), false).of(process.incidents()))
+                .startsWith("in all lost 120 messages, cut 200 messages; the worst: lost 80 messages");
+    }
+
+    @Test
+    void aRepeatedExportIsOnlyTheCauseOfItsBacklog() {
+        var answers = new Trouble.Occurrences(1, 1, null, new DirectorName("a"), Map.of(), "no such path");
+        process.steps(1, each -> each.spools(SpoolBacklog.State.HOLDING, 1000, 0));
+        process.steps(
+                1, each -> each.fails(new Trouble(false, "status_404", TrafficUnit.REQUESTS, null), answers, 0, 1));
+        process.steps(5, each -> each.spools(SpoolBacklog.State.HOLDING, 2000, 0));
+
+        assertThat(process.overview.findings())
+                .singleElement()
+                .satisfies(each ->
+                        assertThat(each.text()).startsWith("Directors of syslog answer 404: keeping 20 messages"));
+        assertThat(process.incidents())
+                .singleElement()
+                .extracting(Incident::kind, Incident::director, Incident::quote)
+                .containsExactly(Incident.Kind.SPOOLING, "a", "no such path");
+    }
+
+    @Test
+    void aLossTellsOfAFullSpool() {
+        process.steps(1, each -> each.spools(SpoolBacklog.State.FULL, 1_000_000, 0));
+        process.steps(1, each -> each.fails(new Trouble(true, "overloaded", TrafficUnit.MESSAGES, null), true, 0, 1));
+
+        assertThat(process.incidents())
+                .map(Incident::cause)
+                .anyMatch(each -> each.endsWith("overloaded, and the spool was full"));
+    }
 
     @Test
     void aLossIsStillToldTwoMinutesLater() {

@@ -43,6 +43,7 @@ final class ObservedProcess {
                 "syslog",
                 List.of(),
                 null,
+                null,
                 "given_up",
                 "cause",
                 "lost",

@@ -65,7 +65,7 @@ class TrafficVerdictTest {
 
     @Test
     void refusalsThatAgentsRepeatNeedNobodyOnceTheyAreOver() {
-        figures.fails(new Trouble(false, "director_reset", TrafficUnit.REQUESTS, null), true, 100, 1);
+        figures.fails(new Trouble(false, "director_reset", TrafficUnit.CONNECTIONS, null), true, 100, 1);
         assertThat(first(UP).severity()).isEqualTo(Severity.WARNING);
 
         figures.delivers(100, 3);
@@ -142,7 +142,7 @@ class TrafficVerdictTest {
         "true, status_404, 10, LOSING"
     })
     void newSendersBesideWorkingOnesAreNoticed(boolean lost, String code, int steps, String states) {
-        figures.fails(new Trouble(lost, code, TrafficUnit.REQUESTS, null), false, 100, steps);
+        figures.fails(new Trouble(lost, code, TrafficUnit.CONNECTIONS, null), false, 100, steps);
 
         assertThat(findings(UP)).map(each -> each.state().name()).containsExactly(states.split(" "));
     }

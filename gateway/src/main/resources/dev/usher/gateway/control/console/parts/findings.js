@@ -87,10 +87,10 @@ function place({ state, severity, gateways }) {
 }
 
 /** @type {(finding: Finding, status: ?{name: string}) => string[][]} */
-function links({ state, listener, sender, director, clusters, gateways }, status) {
+function links({ state, code, listener, sender, director, clusters, gateways }, status) {
   const found = [];
   const slowed = state === 'slowed';
-  if (sender) {
+  if (sender && code !== 'given_up') {
     // Only the gateway that saw an exchange remembers it.
     const scope = gateways[0] === status?.name ? (director || slowed ? 'recent' : 'refused') : 'hypothetical';
     found.push([`Explain ${sender}`, withQuery('/explain', { scope, listener, source: sender })]);

@@ -9,9 +9,9 @@ import { filterSelect } from '../ui/list.js';
 /**
  * @typedef {{address: string, amount: number, device: ?string}} Sender
  * @typedef {Record<'id' | 'gateway' | 'kind' | 'started_at' | 'ended_at' | 'cause' | 'effect', string> &
- *   {ongoing: boolean, listener: ?string, senders: Sender[]}} Incident
+ *   {ongoing: boolean, amount: number, listener: ?string, director: ?string, quote: ?string, senders: Sender[]}} Incident
  * @typedef {Record<'summary' | 'kept_in' | 'since', string> & Record<'limit_reached' | 'store_unavailable', boolean> &
- *   {items: Incident[], total: number}} Incidents
+ *   {items: Incident[], worst: Incident[], total: number}} Incidents
  */
 
 const DAY_MS = 86_400_000;
@@ -43,10 +43,25 @@ function whenCell({ kind, started_at: start, ended_at: end, ongoing }) {
 }
 
 /** @param {Incident} incident */
-const sendersCell = ({ senders }) =>
-  senders
-    .slice(0, SENDERS_MAX)
-    .map(({ address, device, amount }) => html`<div>${address} ${device} ${muted(`(${number(amount)})`)}</div>`);
+function sendersCell({ senders, amount: total }) {
+  const named = senders.slice(0, SENDERS_MAX);
+  const rest = named.reduce((left, { amount }) => left - amount, total);
+  if (named.length && rest > 0) named.push({ address: 'Other or unknown', device: null, amount: rest });
+  return named.map(({ address, device, amount }) => html`<div>${address} ${device} ${muted(`(${number(amount)})`)}</div>`);
+}
+
+/** @param {Incident} incident */
+function whatCell({ effect, cause, director, quote }) {
+  const said = quote ? html` said: <q><bdi>${quote}</bdi></q>` : nothing;
+  const blamed = director ? html`<br />Director ${director}${said}` : nothing;
+  return html`${capitalised(effect)}<br />${muted(cause)}${blamed}`;
+}
+
+/** @param {Incidents} incidents the worst take the places of the oldest on the page */
+const rowsOf = ({ items, worst }) =>
+  [...worst, ...items.filter(({ id }) => !worst.some((each) => each.id === id))]
+    .slice(0, items.length)
+    .sort((a, b) => Date.parse(b.started_at) - Date.parse(a.started_at));
 
 /** @param {Incident} incident */
 const kindCell = ({ kind }) => status(['spooling', 'fallback'].includes(kind) ? 'warning' : 'error', words(kind));
@@ -65,13 +80,14 @@ const coverageNotes = ({ since, kept_in: place, limit_reached: thinned, store_un
 /** @param {?Incidents} incidents */
 export function incidentSection(incidents) {
   if (!incidents) return nothing;
-  const { items, total } = incidents;
+  const { total } = incidents;
+  const items = rowsOf(incidents);
   /** @type {import('../ui/elements.js').Columns<Incident>} */
   const columns = [
     ['When', whenCell],
     ['Kind', kindCell, 'line'],
     ['Where', ({ listener, gateway }) => (listener ? `${listener} at ${gateway}` : gateway), 'grow'],
-    ['What happened', ({ effect, cause }) => html`${capitalised(effect)}<br />${muted(cause)}`, 'grow'],
+    ['What happened', whatCell, 'grow'],
     items.some(({ senders }) => senders.length) && ['Senders most affected', sendersCell, 'grow'],
   ];
   return html`

@@ -1,6 +1,6 @@
 // The first page: whether anything is being lost, where the traffic of each listener goes, and who sends it.
 import { can, get } from '../api.js';
-import { number, size, words } from '../format.js';
+import { number, size, time, words } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page, query } from '../page.js';
 import { findingList } from '../parts/findings.js';
@@ -31,8 +31,8 @@ const COLOURS = {
   delivered: 'var(--ok)',
 };
 
-/** Traffic that has just begun is shown over a shorter time, but at least this many steps. */
-const STEPS_MIN = 12;
+/** A chart begins with the first traffic on record, as a restart may have forgotten what was before. */
+const STEPS_MIN = 2;
 
 /** @type {import('../ui/elements.js').Columns<Listener>} */
 const COLUMNS = [
@@ -102,7 +102,7 @@ const senderSections = (senders) => html`
 function charts(listeners) {
   const series = listeners.flatMap(({ history }) => Object.values(history.per_second).flatMap(Object.values));
   const ages = series.filter((each) => each.some(Boolean)).map((each) => each.length - each.findIndex(Boolean));
-  const steps = Math.min(series[0]?.length, Math.max(STEPS_MIN, ...ages) + 1);
+  const steps = Math.min(series[0]?.length, Math.max(STEPS_MIN, ...ages));
   return listeners.map((listener) => listenerChart(listener, steps));
 }
 
@@ -114,9 +114,11 @@ function listenerChart({ name, unit, history }, steps) {
   const totalOf = (/** @type {string} */ part) => format(Math.round(history.total[part][measure]));
   const label = `${name}: ${measure === 'bytes' ? 'bytes' : unit} a second`;
   const end = Date.parse(history.end_at);
+  const since = time(new Date(end - steps * history.step_seconds * 1000).toISOString());
   return html`
     <div>
       <h3>${label}</h3>
+      ${muted(`Totals since ${since}`)}
       ${chart({
         label,
         format,

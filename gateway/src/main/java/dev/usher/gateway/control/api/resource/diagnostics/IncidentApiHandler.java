@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the incidents of all gateways on the store. *Thread-safe.*
@@ -23,6 +24,7 @@ public record IncidentApiHandler(Vertx vertx, AdminApiDependencies dependencies)
     private static final String UNTIL = "until";
     private static final String LISTENER = "listener";
     private static final String CLUSTER = "cluster";
+    private static final int WORST_MAX = 3;
 
     /// @param senders replaces the field of `incident`
     private record Item(@RecordEncoder.Flattened Incident incident, boolean ongoing, List<NamedSender> senders) {}
@@ -31,7 +33,9 @@ public record IncidentApiHandler(Vertx vertx, AdminApiDependencies dependencies)
             String address, long amount, @Nullable String device) {}
 
     private record Totals(
-            String summary, @RecordEncoder.Flattened IncidentLog.Coverage coverage) {}
+            String summary,
+            List<Item> worst,
+            @RecordEncoder.Flattened IncidentLog.Coverage coverage) {}
 
     public ApiOperation operation() {
         return ApiOperation.get(
@@ -56,11 +60,15 @@ public record IncidentApiHandler(Vertx vertx, AdminApiDependencies dependencies)
         long now = dependencies.ticker().epochMillis();
         boolean withSenders = request.user().hasPermission(Permission.DEVICE_READ);
         var devices = withSenders && !matching.isEmpty() ? devicesByAddress() : Map.<String, String>of();
-        return pages.sortedPage(
-                        matching,
-                        IncidentApiHandler::sortKey,
-                        each -> new Item(each, each.isOngoing(now), withSenders ? named(each, devices) : List.of()))
-                .with(new Totals(new IncidentSummary(now, withSenders).of(matching), listing.coverage()));
+        Function<Incident, Item> item =
+                each -> new Item(each, each.isOngoing(now), withSenders ? named(each, devices) : List.of());
+        var worst = matching.stream()
+                .sorted(IncidentSummary.WORST_FIRST)
+                .limit(WORST_MAX)
+                .map(item)
+                .toList();
+        return pages.sortedPage(matching, IncidentApiHandler::sortKey, item::apply)
+                .with(new Totals(new IncidentSummary(now, withSenders).of(matching), worst, listing.coverage()));
     }
 
     /// By the start, which does not change between two pages.
