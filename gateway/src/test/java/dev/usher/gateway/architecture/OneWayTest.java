@@ -55,6 +55,7 @@ class OneWayTest {
         assertThat(callers(Authoriser.class, "<init>"))
                 .containsOnly(
                         "HttpPipeline.serve",
+                        "PooledLogExporter.send",
                         "TcpConnectionSetup.<init>",
                         "UdpSocketPipeline.<init>",
                         "HypotheticalRun.authorise");

@@ -51,13 +51,14 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
         }
         return concernsSenders(trouble)
                 || trouble.code().equals(Trouble.NOT_TLS)
+                || isTlsAtPlainPort(trouble)
                 || course(trouble).isSteady()
                 || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : TroubleCourse.PERSISTENT_STEPS);
     }
 
     /// False if scanners may be behind it; it is then a note at most, unless it is steady.
     private boolean concernsSenders(Trouble trouble) {
-        if (inMinute(trouble).known() > 0) {
+        if (inMinute(trouble).known() > 0 && !isTlsAtPlainPort(trouble)) {
             return true;
         }
         var steps = stepsWith(trouble);
@@ -70,7 +71,13 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
             return persistent || minute.delivered().count() == 0;
         }
         return TroubleWords.of(trouble).nature() == Nature.UNAVAILABLE
+                || isTlsAtPlainPort(trouble)
                 || admitsNobody(minute) && (persistent || !listener.hasDelivered());
+    }
+
+    /// Scanners try TLS at every port, but only a Device comes back.
+    private static boolean isTlsAtPlainPort(Trouble trouble) {
+        return trouble.code().equals(RejectionCause.TLS_ON_PLAIN_SYSLOG.code());
     }
 
     private static boolean admitsNobody(ListenerFlow flow) {

@@ -28,6 +28,9 @@ final class LogExport {
     /// So much waits no longer.
     private static final int WORTHWHILE_BYTES = 512 << 10;
 
+    /// Loki repeats the resource in each record, and answers 503 when that makes more than 4 MiB.
+    private static final int MESSAGES_MAX = 6000;
+
     private static final long PAUSE_MILLIS = 1000;
     private static final long PAUSE_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
 
@@ -42,6 +45,7 @@ final class LogExport {
     private final Map<ExportShare, List<ExportPart.Item>> shares = new LinkedHashMap<>();
 
     private int gatheredBytes;
+    private int gatheredMessages;
     private long dueNanos;
     private Timers.@Nullable ScheduledTask timer;
     private boolean started;
@@ -70,15 +74,20 @@ final class LogExport {
     /// Returns false if it takes no more. It always takes a first batch.
     boolean add(ExportShare share, MessageBatch batch) {
         int bytes = batch.bytes.readableBytes() + batch.messages * LogRecords.OVERHEAD_BYTES;
-        if (started || gatheredBytes > 0 && gatheredBytes + bytes > standing.bytesMax(callbacks.nowNanos())) {
+        if (started || gatheredBytes > 0 && isTooLarge(gatheredBytes + bytes, gatheredMessages + batch.messages)) {
             startSoon();
             return false;
         }
         shares.computeIfAbsent(share, _ -> new ArrayList<>()).add(new ExportPart.Item(share, batch));
         share.openBatches++;
         gatheredBytes += bytes;
+        gatheredMessages += batch.messages;
         startAt(batch.arrivalNanos + (gatheredBytes < WORTHWHILE_BYTES ? LINGER_NANOS : 0));
         return true;
+    }
+
+    private boolean isTooLarge(int bytes, int messages) {
+        return bytes > standing.bytesMax(callbacks.nowNanos()) || messages > MESSAGES_MAX;
     }
 
     void startSoon() {
@@ -115,7 +124,7 @@ final class LogExport {
                 return;
             }
             var body = part.body(callbacks.exporter());
-            if (body.size() > standing.bytesMax(callbacks.nowNanos()) && part.messages() > 1) {
+            if (isTooLarge(body.size(), part.messages()) && part.messages() > 1) {
                 search.divide(part);
             } else {
                 send(part, body);

@@ -48,6 +48,8 @@ public abstract class Replay {
     private final ArrayDeque<Round> unread = new ArrayDeque<>();
 
     private final List<Runnable> drops = new ArrayList<>();
+    private long offeredBytes;
+    private long deletedBytes;
     private State state = State.GATHERING;
 
     private enum State {
@@ -57,7 +59,7 @@ public abstract class Replay {
         FAILED
     }
 
-    private record Round(long endNanos, List<SpoolChunk.Receipt> chunks, List<Runnable> drops) {}
+    private record Round(long endNanos, List<SpoolChunk.Receipt> chunks, List<Runnable> drops, long endBytes) {}
 
     Replay(SpoolReader reader, Ticker ticker) {
         this.reader = reader;
@@ -115,6 +117,7 @@ public abstract class Replay {
                 break;
             }
             reader.remove();
+            offeredBytes += batch.payload().limit();
         }
         if (state == State.GATHERING && readOn()) {
             state = State.SENDING;
@@ -130,7 +133,7 @@ public abstract class Replay {
         var chunks = reader.takeReceipts();
         if (!chunks.isEmpty()) {
 
-            sent.add(new Round(ticker.nanos(), chunks, List.copyOf(drops)));
+            sent.add(new Round(ticker.nanos(), chunks, List.copyOf(drops), offeredBytes));
             unread.add(sent.getLast());
             drops.clear();
             deleteSettled();
@@ -149,6 +152,7 @@ public abstract class Replay {
         while (!sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
             var round = sent.removeFirst();
             chunks.addAll(round.chunks);
+            deletedBytes = round.endBytes;
             round.drops.forEach(Runnable::run);
         }
         if (!chunks.isEmpty()) {
@@ -161,6 +165,11 @@ public abstract class Replay {
         drops.add(report);
     }
 
+    /// How much would come again if the process ended now.
+    final long undeletedBytes() {
+        return offeredBytes - deletedBytes;
+    }
+
     final int sentRounds() {
         return sent.size();
     }
@@ -170,6 +179,7 @@ public abstract class Replay {
         state = State.FAILED;
         sent.clear();
         unread.clear();
+        deletedBytes = offeredBytes;
         drops.clear();
         reader.rewind();
     }

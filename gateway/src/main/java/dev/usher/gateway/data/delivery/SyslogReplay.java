@@ -12,6 +12,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.ExportStanding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ public final class SyslogReplay extends Replay {
 
     private static final int SENDERS_MAX = 16_384;
     private static final int ROUNDS_MAX = 4096;
+
+    /// The spool deletes in order, so a restart repeats what was accepted behind the oldest message that was not.
+    private static final int EXPORTED_BYTES_MAX = 2 * ExportStanding.BYTES_MAX;
 
     /// What may wait, and what may be in memory at all, in units of [Environment#roundBytes].
     private static final int WAITING_MAX = 2;
@@ -171,7 +175,8 @@ public final class SyslogReplay extends Replay {
     private boolean mayHoldMore() {
         return heldBytes < HELD_MAX * environment.roundBytes()
                 && senders.size() < SENDERS_MAX
-                && sentRounds() < ROUNDS_MAX;
+                && sentRounds() < ROUNDS_MAX
+                && (!settings.exportsOtlp() || undeletedBytes() < EXPORTED_BYTES_MAX);
     }
 
     @Override

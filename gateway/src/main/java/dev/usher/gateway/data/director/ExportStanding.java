@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What the answers of one endpoint to exports of syslog messages have shown. *Thread-safe:* all event loops share it.
 public final class ExportStanding {
-    /// The Collector, Loki and Fluent Bit take twice as much at their defaults.
+    /// Half of what Loki takes at its defaults.
     public static final int BYTES_MAX = 2 << 20;
 
     /// One message that is too large must not make all requests tiny.

@@ -57,6 +57,7 @@ class SyslogByOtlpIT {
                         .formatted(store.port());
         try (var gateway =
                 TestGatewayOptions.with().listener(TCP + OTLP).clusters(cluster).start()) {
+            store.status = texts -> texts.size() > 6000 ? 503 : 200;
             var sent = send(gateway, 10_000);
             awaitSettled(gateway, 10_000);
 

@@ -49,7 +49,15 @@ class WrongSendersIT {
             assertThat(gateway.logEntry(1).cause()).isEqualTo(RejectionCause.TLS_ON_PLAIN_SYSLOG);
 
             assertThat(gateway.messages(Count.RECEIVED)).isZero();
-            assertThat(warnings(gateway)).contains("relp_on_syslog 127.0.0.1", "tls_on_plain_syslog 127.0.0.1");
+            assertThat(warnings(gateway)).contains("relp_on_syslog 127.0.0.1");
+            assertThat(warnings(gateway))
+                    .as("one handshake may be a scan")
+                    .doesNotContain("tls_on_plain_syslog 127.0.0.1");
+            try (var again = connect(gateway.port())) {
+                write(again, TLS);
+                gateway.logEntry(2);
+            }
+            assertThat(warnings(gateway)).contains("tls_on_plain_syslog 127.0.0.1");
         }
     }
 

@@ -30,6 +30,7 @@ public final class AnswerWords {
     /// Any so many characters of a secret are masked, so that one which is cut or partly escaped does not show.
     private static final int SECRET_PART = 8;
 
+    private static final int STATUS_CODE_TAG = 1 << 3;
     private static final int STATUS_MESSAGE_TAG = 2 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     private static final Pattern NOT_PRINTABLE = Pattern.compile("[\\p{C}\\p{Z}]+");
     private static final Pattern GRPC_MESSAGE =
@@ -61,8 +62,10 @@ public final class AnswerWords {
         };
         var text = new String(plain, UTF_8);
         var format = ExportFormat.ofContentType(response.valueOf("content-type"));
+        // Loki sends a status under another type. No text begins with these bytes.
+        boolean status = plain.length > 0 && (plain[0] == STATUS_CODE_TAG || plain[0] == STATUS_MESSAGE_TAG);
         try {
-            return format == ExportFormat.PROTOBUF
+            return status || format == ExportFormat.PROTOBUF
                     ? statusMessage(plain)
                     : format == ExportFormat.JSON ? ExportResponses.jsonMessage(text) : text;
         } catch (IOException _) {

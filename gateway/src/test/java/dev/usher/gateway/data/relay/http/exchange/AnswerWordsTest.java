@@ -40,7 +40,7 @@ class AnswerWordsTest {
     void theMessageOfAStatusIsReadAlsoWithoutItsEnd() {
         var status = RpcStatus.protobufStatus(RejectionCause.BAD_REQUEST, "x".repeat(5000), 0);
 
-        assertThat(AnswerWords.ofBody(head("content-type: application/x-protobuf"), Arrays.copyOf(status, 100)))
+        assertThat(AnswerWords.ofBody(head("content-type: application/octet-stream"), Arrays.copyOf(status, 100)))
                 .startsWith("bad_request: xxx");
         assertThat(AnswerWords.ofBody(
                         head("content-type: application/json"), "{\"code\":3,\"message\":\"too old\"}".getBytes(UTF_8)))
