@@ -127,6 +127,7 @@ labels:
   cause: Why a Director is down, in one word such as `timeout`, `ejected` or `sidecar_check`. It is empty in other conditions.
   certificate: The file of a certificate, or its place in the store, such as `cluster/NAME/authority`.
   cluster: The name of a cluster. It is empty for requests that were refused before they had a route.
+  code: The cause of a finding, as `usher status -o json` has it.
   code_class: The class of an HTTP status, such as `2xx`.
   fallback: The cluster and service that get the traffic while the first target has no Director, or fails nearly every request.
   condition: One of the [states of a condition](api.md#conditionstate).

@@ -72,7 +72,7 @@ final class LogRecords {
         return repaired ? text.flip().toString().getBytes(UTF_8) : null;
     }
 
-    private static boolean isAscii(ByteBuffer in, int start, int end) {
+    static boolean isAscii(ByteBuffer in, int start, int end) {
         long bits = 0;
         int i = start;
         for (; i + Long.BYTES <= end; i += Long.BYTES) {
@@ -89,9 +89,15 @@ final class LogRecords {
     /// @param repaired see [#repairedText]
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Message(ByteBuffer in, int start, int length, long stamp, byte[] severity, byte @Nullable [] repaired) {
-        static Message of(ByteBuffer in, int start, int length, long stamp) {
+        /// @param ascii true if the caller knows that
+        static Message of(ByteBuffer in, int start, int length, long stamp, boolean ascii) {
             return new Message(
-                    in, start, length, stamp, severityOf(in, start, length), repairedText(in, start, length));
+                    in,
+                    start,
+                    length,
+                    stamp,
+                    severityOf(in, start, length),
+                    ascii ? null : repairedText(in, start, length));
         }
 
         int size() {

@@ -54,10 +54,12 @@ final class LogRequestBody {
 
     /// @param sources gives the Device of the message with an index
     void add(MessageBatch batch, IntFunction<IpAddress> sources) {
-        var in = batch.bytes.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
+        var in = batch.view();
+        boolean ascii = LogRecords.isAscii(in, 0, in.limit());
         batch.forEachMessage((index, start, length) -> {
             var device = devices.computeIfAbsent(sources.apply(index), this::newDevice);
-            var message = LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), batch.stamp + index);
+            var message =
+                    LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), batch.stamp + index, ascii);
             device.messages.add(message);
             device.recordBytes += message.size();
         });

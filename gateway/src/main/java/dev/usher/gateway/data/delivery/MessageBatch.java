@@ -3,6 +3,8 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -120,16 +122,22 @@ final class MessageBatch {
         void visit(int index, int start, int length);
     }
 
+    /// Its messages with their framing.
+    ByteBuffer view() {
+        return bytes.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
+    }
+
     void forEachMessage(Visitor visitor) {
+        var in = view();
         int start = 0;
         for (int index = 0; index < messages; index++) {
             int length = 0;
             if (countsOctets) {
-                for (int digit = bytes.getByte(start++); digit != ' '; digit = bytes.getByte(start++)) {
+                for (int digit = in.get(start++); digit != ' '; digit = in.get(start++)) {
                     length = 10 * length + digit - '0';
                 }
             } else {
-                length = bytes.indexOf(start, bytes.writerIndex(), (byte) '\n') - start;
+                length = LineEnds.find(in, start, '\n') - start;
             }
             visitor.visit(index, start, length);
             start += countsOctets ? length : length + 1;

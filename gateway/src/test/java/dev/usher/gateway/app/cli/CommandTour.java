@@ -37,6 +37,7 @@ public final class CommandTour extends CommandFixture {
             get listeners
             status
             top
+            tap --for 1s
             describe director n-1
             describe cluster north
             describe device fw

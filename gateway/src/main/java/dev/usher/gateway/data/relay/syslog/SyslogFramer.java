@@ -2,11 +2,11 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
 import dev.usher.gateway.core.status.DetectedFraming;
+import dev.usher.gateway.data.delivery.LineEnds;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// With `auto`, lines may lack their ends ([UnterminatedReader]). That is examined only for the first line, and for a
 /// line that is overdue or too long, so it costs other Devices nothing. *Confined to one event loop.*
 public final class SyslogFramer {
-    private static final long ONE_IN_EACH_BYTE = 0x0101_0101_0101_0101L;
 
     private final ByteBufAllocator allocator;
     private final Sink sink;
@@ -249,7 +248,7 @@ public final class SyslogFramer {
         int start = in.readerIndex();
         var bytes = in.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
         while (in.isReadable()) {
-            int end = start + findLineEnd(bytes, in.readerIndex() - start);
+            int end = start + LineEnds.find(bytes, in.readerIndex() - start, otherLineEnd);
             boolean ended = end < in.writerIndex();
             boolean tooLong = end - in.readerIndex() > message.room();
             if (auto && (tooLong || ended && !sawLineEnd)) {
@@ -277,30 +276,5 @@ public final class SyslogFramer {
             message.clear();
             unterminated = new UnterminatedReader(message);
         }
-    }
-
-    /// Looks at eight bytes at a time, for both kinds of line end: searching for each in turn cost 40 % of the
-    /// throughput.
-    ///
-    /// @return the limit of `bytes` if there is none
-    private int findLineEnd(ByteBuffer bytes, int from) {
-        int index = from;
-        for (; index <= bytes.limit() - Long.BYTES; index += Long.BYTES) {
-            long word = bytes.getLong(index);
-            long matches = firstMatch(word, '\n') | firstMatch(word, otherLineEnd);
-            if (matches != 0) {
-                return index + Long.numberOfTrailingZeros(matches) / Byte.SIZE;
-            }
-        }
-        while (index < bytes.limit() && bytes.get(index) != '\n' && bytes.get(index) != otherLineEnd) {
-            index++;
-        }
-        return index;
-    }
-
-    /// The lowest set bit of the result is in the lowest byte of `word` that is `wanted`; 0 if none is.
-    private static long firstMatch(long word, char wanted) {
-        long difference = word ^ (wanted * ONE_IN_EACH_BYTE);
-        return (difference - ONE_IN_EACH_BYTE) & ~difference & (ONE_IN_EACH_BYTE << 7);
     }
 }
