@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.foundation.time.Eventually;
-import dev.usher.gateway.testkit.LocalPorts;
-import dev.usher.gateway.testkit.UdpPeer;
 import dev.usher.interop.ChildJvm;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,25 +60,37 @@ class ConsoleLinkIT extends BrowserTestCase {
 
     @Test
     void theRowOfADeviceOpensATapThatPausesAndFilters(@TempDir Path folder) throws IOException {
-        try (var director = new UdpPeer();
-                var device = new UdpPeer()) {
-            var listener = new InetSocketAddress(InetAddress.getLoopbackAddress(), new LocalPorts().findFree());
+        var loopback = InetAddress.getLoopbackAddress();
+        try (var director = new DatagramSocket(0, loopback);
+                var device = new DatagramSocket(0, loopback)) {
+            try (var free = new DatagramSocket(0, loopback)) {
+                device.connect(free.getLocalSocketAddress());
+            }
             try (var gateway = usher(
                     folder,
                     "gateway --admin 127.0.0.1:0 --health-check none --protocol udp --listen 127.0.0.1:%d --to 127.0.0.1:%d"
-                            .formatted(listener.getPort(), director.port()))) {
+                            .formatted(device.getPort(), director.getLocalPort()))) {
                 Eventually.holds(
                         "the gateway has started",
                         ConsoleApi.TIMEOUT,
                         () -> gateway.output().contains(" started;"));
-                device.send(listener, "<13>before");
+                send(device, "<13>before");
                 var link = link(folder);
                 var page = open(browser().newContext(link.replaceFirst("/login.*", "")), link);
                 assertThat(page.locator("body")).containsText("@local");
                 page.navigate("/devices");
                 page.getByLabel("Tap 127.0.0.1").click();
-                assertTapWorks(page, text -> device.send(listener, text));
+                assertTapWorks(page, text -> send(device, text));
             }
+        }
+    }
+
+    private static void send(DatagramSocket device, String text) {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        try {
+            device.send(new DatagramPacket(bytes, bytes.length));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

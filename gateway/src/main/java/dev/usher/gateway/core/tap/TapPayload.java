@@ -20,7 +20,7 @@ public record TapPayload(
 
     /// A sender at the wrong port may send its token, or a whole HTTP request, as messages. A token may be cut off.
     private static final Pattern CREDENTIAL = Pattern.compile(
-            "(usher_(?:[\\w-]{32}|[\\w-]*+\\z))|(?i:^bearer |(?:authorization|cookie|api-?key|-token): ?)([^\r\n]+)");
+            "(usher_(?:[\\w-]{32,}+|[\\w-]*+\\z))|(?i:^bearer |(?:authorization|cookie|api-?key|-token): ?)([^\r\n]+)");
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1a\\x1c-\\x1f]");
 
     /// @param beginning one character for each byte
@@ -33,8 +33,15 @@ public record TapPayload(
                 .isError();
         // Some senders end a datagram with a NUL.
         int end = beginning.length() - (beginning.endsWith("\0") ? 1 : 0);
-        return isUtf8 && !BINARY.matcher(beginning).region(0, end).find()
-                ? new TapPayload(framing, bytes, text.flip().toString(), null)
+        // Text in Latin-1 has only some bytes beyond ASCII.
+        boolean isText = isUtf8
+                || beginning.chars().filter(each -> each > Byte.MAX_VALUE).count() <= end / 4;
+        return isText && !BINARY.matcher(beginning).region(0, end).find()
+                ? new TapPayload(
+                        framing,
+                        bytes,
+                        isUtf8 ? text.flip().toString() : new String(shown, StandardCharsets.ISO_8859_1),
+                        null)
                 : new TapPayload(framing, bytes, null, HexFormat.of().formatHex(shown));
     }
 

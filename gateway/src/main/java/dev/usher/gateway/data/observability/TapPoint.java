@@ -67,6 +67,22 @@ public record TapPoint(
         }
     }
 
+    /// Shows a message that is relayed without its end, also to the taps for what is refused.
+    public void onTruncated(
+            IpAddress source, @Nullable DetectedFraming framing, ByteBuf bytes, TapEvent.Disposition to) {
+        var marked = new TapEvent.Disposition(
+                to.cluster(),
+                to.service(),
+                to.director(),
+                null,
+                "TRUNCATED (expected: its end within messages.max_size, before the connection breaks)");
+        for (var tap : taps) {
+            if (admits(tap, source, true, bytes)) {
+                tap.add(new TapEvent(TapEvent.Kind.MESSAGE, origin(source), marked, payload(framing, bytes), null));
+            }
+        }
+    }
+
     public void onDiscarded(
             IpAddress source,
             @Nullable DetectedFraming framing,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.model.TokenValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -11,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TapsTest {
-    private static final String TOKEN = "usher_" + "k".repeat(32);
+    private static final String TOKEN = "usher_" + "k".repeat(TokenValue.LENGTH - TokenValue.PREFIX.length());
 
     private final FakeTicker time = new FakeTicker();
     private final Taps taps = new Taps();
@@ -86,6 +87,7 @@ class TapsTest {
     void binaryDataIsHexadecimalAndACutCharacterIsNotBinary() {
         assertThat(TapPayload.of(null, 2, "\0\t").hex()).isEqualTo("0009");
         assertThat(TapPayload.of(null, 2, "a\303").hex()).isEqualTo("61c3");
+        assertThat(TapPayload.of(null, 6, "Müller").text()).isEqualTo("Müller");
         assertThat(TapPayload.of(null, 3000, "\303\244\303").text()).isEqualTo("ä");
     }
 

@@ -16,6 +16,7 @@ import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
@@ -81,6 +82,21 @@ class TapPointIT {
             for (int bytes = 0; bytes < 600; ) {
                 bytes += director.readNextConnection().length();
             }
+        }
+    }
+
+    @Test
+    void aTruncatedMessageIsMarked() throws IOException {
+        try (var gateway = options()
+                        .listener("protocol: tcp, framing: lf, messages: {max_size: 480B}")
+                        .start();
+                var device = Sockets.connect(gateway.port())) {
+            var tap = open(gateway, true, "");
+
+            Sockets.write(device, "x".repeat(500) + "\n");
+
+            assertThat(next(tap).disposition().detail()).startsWith("TRUNCATED");
+            gateway.dataPlane().cutAll().join();
         }
     }
 

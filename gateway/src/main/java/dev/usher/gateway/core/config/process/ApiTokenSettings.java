@@ -46,7 +46,7 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
             EMAIL.doc("Who is responsible for it; shown in the activity log."),
             SettingSyntax.DIGEST.check(unique("digest")),
             PERMISSIONS.doc("What the token may do. A permission is `CLUSTER_`, `DIRECTOR_` or `DEVICE_`, followed by"
-                    + " `READ`, `CREATE`, `UPDATE` or `DELETE`."));
+                    + " `READ`, `CREATE`, `UPDATE` or `DELETE`; or `TRAFFIC_TAP`."));
 
     public ApiTokenSettings {
         permissions = Set.copyOf(permissions);

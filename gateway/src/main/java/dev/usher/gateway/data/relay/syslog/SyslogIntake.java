@@ -105,7 +105,7 @@ final class SyslogIntake implements SyslogFramer.Sink {
         }
         if (tap != null) {
             shownWaiting = 0;
-            tap.onMessage(in, start, length);
+            tap.onMessage(in, start, length, truncated);
         }
         int receivers = backlogs.receivers();
         // It stays counted as dropped also if no buffer can be allocated.

@@ -27,9 +27,11 @@ record SyslogTap(
         return point == null ? null : new SyslogTap(point, point.wantingAccepted(), callbacks, framer, backlogs);
     }
 
-    void onMessage(ByteBuf in, int start, int length) {
+    void onMessage(ByteBuf in, int start, int length, boolean truncated) {
         if (backlogs.receivers() == 0) {
             onDiscarded(in.slice(start, length), RejectionCause.OVERLOADED, "the queue has no room");
+        } else if (truncated) {
+            point.onTruncated(callbacks.source(), framer.detected(), in.slice(start, length), destination());
         } else if (wanting != null) {
             onAccepted(wanting, TapEvent.Kind.MESSAGE, in.slice(start, length));
         }
