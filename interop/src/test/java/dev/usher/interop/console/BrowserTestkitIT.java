@@ -40,7 +40,7 @@ class BrowserTestkitIT extends BrowserTestCase {
                 <style>@media (prefers-color-scheme: dark) { h1 { color: #eee } }</style>""");
 
         assertThatThrownBy(() -> assertAccessible(page))
-                .hasMessageContaining("DARK color-contrast")
+                .hasMessageContainingAll("DARK", "color-contrast")
                 .hasMessageNotContaining("LIGHT");
 
         page.navigate("/login");

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the dependencies of a management API whose event stream leaves out the activity log.
+@SuppressWarnings("NullAway") // A compiled record's constructor has lost the annotations of its type arguments.
 public final class TestApiDependencies {
 
     private TestApiDependencies() {}
