@@ -26,15 +26,6 @@ public final class SyslogOtlp {
             new Row("4 connections, near Director", StreamLoad.CONNECTIONS, Duration.ZERO, "1g"),
             new Row("1 connection, Director 20 ms away, 256 MiB", 1, Duration.ofMillis(20), "256m"));
 
-    private static final String METHOD = """
-            `benchmarks/bin/syslog-otlp` sends lines of 100 to 400 bytes, 250 on average, by TCP as fast as the gateway reads them.
-            The gateway has one core, and does not compress. The load and a stub Director share another core.
-            A round ends when the Director has counted every message. CPU time is that of all threads.
-            The distant Director delays its answers, so TCP's windows are those of loopback.
-            Memory is set by `-XX:MaxRAM`, not by a cgroup, and is 1 GiB in the first row.
-            Figures are medians of %d rounds of %d s, with their intervals, after a warm-up of %d s.
-            """;
-
     private record Row(String name, int connections, Duration delay, String memory) {}
 
     private record Round(long messages, double seconds, double cpuSeconds, double residentMib) {
@@ -80,7 +71,14 @@ public final class SyslogOtlp {
             vertx.close().await();
         }
         var length = options.runLength();
-        var method = METHOD.formatted(length.rounds(), length.windowSeconds(), length.warmUpSeconds());
+        var method = """
+            `benchmarks/bin/syslog-otlp` sends lines of 100 to 400 bytes, 250 on average, by TCP as fast as the gateway reads them.
+            The gateway has one core, and does not compress. The load and a stub Director share another core.
+            A round ends when the Director has counted every message. CPU time is that of all threads.
+            The distant Director delays its answers, so TCP's windows are those of loopback.
+            Memory is set by `-XX:MaxRAM`, not by a cgroup, and is 1 GiB in the first row.
+            Figures are medians of %d rounds of %d s, with their intervals, after a warm-up of %d s.
+            """.formatted(length.rounds(), length.windowSeconds(), length.warmUpSeconds());
         var machine = Machine.detect(options.home(), DirectorProcess.machineCores());
         var report = new Report("syslog-otlp", "Syslog by OTLP", method, table.toString(), machine, data);
         report.write(options.out());
