@@ -124,6 +124,11 @@ final class MessageAudit {
         message.precedes = Integer.MAX_VALUE;
     }
 
+    /// `message` is in an export that will be refused, which the gateway learns only from the answer.
+    void onRefusalPending(Message message) {
+        message.precedes = Integer.MAX_VALUE;
+    }
+
     private void onLate(Message message) {
         if (highestSent[message.device] < message.precedes) {
             needed.add(GuaranteeException.LATE_FAILURE);

@@ -103,6 +103,9 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
                 // The Director may recover in the middle of a search.
                 world.audit.allowOvertaking(messages::contains, GuaranteeException.SUSPECT_MESSAGES);
             }
+            if (health.director.status != 200) {
+                messages.forEach(world.audit::onRefusalPending);
+            }
             // Only these can leave the messages at the Director.
             if (status == 200 || status == 500 || status == 502) {
                 messages.forEach(world.audit::onSent);
@@ -135,6 +138,9 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
                     Duration.ofMillis(world.random.nextInt(20) == 0 ? 450 : 1 + world.random.nextInt(20)), () -> {
                         if (!cancelled) {
                             world.note("answered " + status, messages);
+                            if (status != 200 && status != 413) {
+                                messages.forEach(world.audit::onFailureShown);
+                            }
                             // Without a spool, only what was in flight at a fault may be sent again.
                             messages.forEach(each -> each.settled = status == 200 && !world.setup.hasSpool());
                             done.accept(new Answer(outcome, "status_" + status, waitMillis, 0, null));
