@@ -44,6 +44,11 @@ class ManualTest {
     }
 
     @Test
+    void theGuaranteesHaveAtMost2500Words() throws IOException {
+        assertThat(MarkdownPages.words(project.resolve("docs/guarantees.md"))).isLessThanOrEqualTo(2_500);
+    }
+
+    @Test
     void theReferenceCountsUnlessItIsGenerated(@TempDir Path folder) throws IOException {
         var reference = Files.createDirectories(folder.resolve("docs/reference"));
         var develop = Files.createDirectories(folder.resolve("docs/develop"));
