@@ -69,12 +69,19 @@ record CommandPage(SurfaceList results, PageNotes notes) {
         if (!shared.isEmpty()) {
             page.paragraph("It takes these " + link("shared flags", "Shared flags") + ": " + codes(shared) + ".");
         }
-        page.paragraph(sentences(command.usageMessage().footer()));
+        page.paragraph(footer(command));
         page.paragraph(notes.optional("commands", command.qualifiedName()));
         var fields = jsonFields(command);
         if (!fields.isEmpty()) {
             page.paragraph("Fields at the top of its JSON output: " + codes(fields) + ".");
         }
+    }
+
+    private static String footer(CommandSpec command) {
+        var usage = command.usageMessage();
+        return usage.footerHeading().contains("Examples")
+                ? "```sh\n" + String.join("\n", usage.footer()).stripIndent() + "\n```"
+                : sentences(usage.footer());
     }
 
     /// Empty for commands whose output depends on a `KIND`.

@@ -54,7 +54,7 @@ final class BacklogPrinter {
     static String copies(JsonObject copies) {
         var values = TextTable.values(
                 copies, "cluster", "service", "offered", "copied", "refused", "possibly_lost", "waiting", "dropped");
-        return "%s/%s: %s offered = %s copied (%s refused, %s possibly lost) + %s waiting + %s dropped"
+        return "%s/%s: %s offered = %s copied (%s refused, %s possibly lost) + %s pending + %s dropped"
                 .formatted(values.toArray());
     }
 

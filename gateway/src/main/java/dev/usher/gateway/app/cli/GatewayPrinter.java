@@ -52,11 +52,17 @@ final class GatewayPrinter {
     static JsonObject gatewayRow(JsonObject gateway) {
         return new JsonObject()
                 .put("NAME", gateway.getValue("name"))
-                .put("STATE", badVerdict(gateway).orElse(gateway).getValue("state"))
+                .put("STATE", state(gateway))
                 .put("VERSION", gateway.getValue("version"))
                 .put("STARTED", gateway.getValue("started_at"))
                 .put("LISTENERS", String.join(",", ResourceReader.names(listeners(List.of(gateway)))))
                 .put("REASON", reason(gateway));
+    }
+
+    /// The API's `silent` is printed as in `usher status`, because only senders are called silent.
+    private static String state(JsonObject gateway) {
+        var state = badVerdict(gateway).orElse(gateway).getString("state");
+        return state.equals("silent") ? "stale" : state;
     }
 
     private static Optional<JsonObject> badVerdict(JsonObject gateway) {
@@ -93,10 +99,10 @@ final class GatewayPrinter {
                 .map(certificate -> certificate.getString("not_after"))
                 .min(Comparator.naturalOrder());
         var ledger = Objects.requireNonNullElse(listener.getJsonObject("ledger"), new JsonObject());
-        boolean silent = listener.getString("gateway_state").equals("silent");
+        boolean stale = listener.getString("gateway_state").equals("silent");
         return new JsonObject()
                 .put("NAME", listener.getValue("name"))
-                .put("GATEWAY", listener.getValue("gateway") + (silent ? " (silent)" : ""))
+                .put("GATEWAY", listener.getValue("gateway") + (stale ? " (stale)" : ""))
                 .put("PROTOCOL", listener.getValue("protocol"))
                 .put("ADDRESS", listener.getValue("address"))
                 .put("ROUTES", listener.getValue("route_count"))

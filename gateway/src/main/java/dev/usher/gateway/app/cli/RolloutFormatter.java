@@ -201,8 +201,12 @@ record RolloutFormatter(ZoneId zone) {
 
     private static String counts(JsonObject ledger, String... keys) {
         return List.of(keys).stream()
-                .map(key -> String.format(Locale.ROOT, "%,d %s", ledger.getLong(key, 0L), key.replace('_', ' ')))
+                .map(key -> String.format(Locale.ROOT, "%,d %s", ledger.getLong(key, 0L), label(key)))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String label(String key) {
+        return key.equals("handed_over") ? "delivered" : key.replace('_', ' ');
     }
 
     private static List<String> advice(JsonObject status) {

@@ -40,10 +40,10 @@ final class TapPrinter {
 
     private static String disposition(JsonObject event) {
         return switch (event.getString("kind")) {
-            case "waiting" ->
+            case "incomplete" ->
                 "octet_counted".equals(event.getValue("framing"))
-                        ? "WAITING for the rest of its length"
-                        : "WAITING for a separator";
+                        ? "INCOMPLETE, shorter than its length"
+                        : "INCOMPLETE, no separator yet";
             case "discarded" -> "REFUSED " + event.getValue("cause");
             default -> "-> " + event.getValue("cluster") + labelled("/", event, "director");
         };

@@ -19,7 +19,7 @@ public record TapEvent(
     public enum Kind {
         MESSAGE,
         /// Bytes that wait for the end of their message.
-        WAITING,
+        INCOMPLETE,
         /// Bytes that become no message.
         DISCARDED,
         REQUEST,

@@ -229,7 +229,8 @@ final class PrometheusMetricsCollector {
     private void addLedgers() {
         var terms = gauge(
                 "usher_ledger_messages",
-                "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape.");
+                "Messages of a listener: received = confirmed + waiting + spooled + dropped in every scrape."
+                        + " The term waiting counts all unconfirmed messages in memory, delivered or not.");
         var throttled =
                 counter("usher_frames_throttled_seconds", "Time for which rates have held syslog connections back.");
         meters.messageCounters().forEach((name, counters) -> {

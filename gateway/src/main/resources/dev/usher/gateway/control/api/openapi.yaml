@@ -1978,7 +1978,7 @@ components:
       type: object
       required: [kind, seen_at, listener, source]
       properties:
-        kind: {enum: [message, waiting, discarded, request, connection]}
+        kind: {enum: [message, incomplete, discarded, request, connection]}
         seen_at: {$ref: "#/components/schemas/Time"}
         listener: {type: string}
         source: {type: string}
@@ -2596,7 +2596,7 @@ components:
         id: {type: string, description: Tells two processes with one name apart}
         name: {type: string}
         self: {type: boolean, description: Whether it is the one that answers}
-        state: {enum: [running, silent], description: Silent after 10 s without a heartbeat in the store}
+        state: {enum: [running, silent], description: "`silent`, which is shown as stale, after 10 s without a heartbeat in the store"}
         last_seen_at: {$ref: "#/components/schemas/Time"}
         version: {type: string}
         started_at: {$ref: "#/components/schemas/Time"}
@@ -2703,7 +2703,7 @@ components:
       required: [items, silent, silent_total, gateways, stale_gateways, store_unavailable]
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/SenderRate"}}
-        silent: {type: array, items: {$ref: "#/components/schemas/SilentSender"}, description: "The latest first"}
+        silent: {type: array, items: {$ref: "#/components/schemas/SilentSender"}, description: "The senders that have paused, the latest first"}
         silent_total: {type: integer}
         gateways: {type: array, items: {type: string}, description: "Those whose figures are included"}
         stale_gateways: {type: array, items: {type: string}}
@@ -2829,7 +2829,7 @@ components:
           properties:
             received: {type: integer}
             confirmed: {type: integer, description: "Where Directors cannot confirm, written to one that has not failed with them"}
-            waiting: {type: integer, description: In memory}
+            waiting: {type: integer, description: "The unconfirmed messages in memory, delivered or not"}
             spooled: {type: integer, description: On disk}
             dropped: {type: integer, description: Given up}
             adopted: {type: integer, description: The part of received that an earlier process had left in the spool}
@@ -2877,7 +2877,7 @@ components:
       properties:
         gateway: {type: string}
         gateways: {type: array, items: {type: string}, description: Those whose traffic is counted now}
-        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are silent or report no traffic"}
+        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are stale or report no traffic"}
         store_unavailable: {type: boolean, description: Whether gateways=all could count only this gateway}
         step_seconds: {type: integer}
         end: {$ref: "#/components/schemas/Time", description: When the last step ended}
@@ -2889,7 +2889,7 @@ components:
       properties:
         gateway: {type: string}
         gateways: {type: array, items: {type: string}, description: Those whose traffic is counted now}
-        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are silent or report no traffic"}
+        missing_gateways: {type: array, items: {type: string}, description: "With gateways=all, those that are stale or report no traffic"}
         store_unavailable: {type: boolean, description: Whether gateways=all could count only this gateway}
         items:
           type: array

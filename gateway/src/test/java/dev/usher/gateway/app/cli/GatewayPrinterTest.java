@@ -19,9 +19,18 @@ class GatewayPrinterTest {
     }
 
     @Test
+    void aGatewayWithoutHeartbeatIsStaleAsInTheStatus() {
+        var gateway = JsonObject.of("name", "edge", "state", "silent");
+        listener.put("gateway", "edge").put("gateway_state", "silent");
+
+        assertThat(GatewayPrinter.gatewayRow(gateway).getString("STATE")).isEqualTo("stale");
+        assertThat(GatewayPrinter.listenerRow(listener).getString("GATEWAY")).isEqualTo("edge (stale)");
+    }
+
+    @Test
     void theDetailsHaveTheLedgerAndTheCopies() {
         assertThat(GatewayPrinter.details(ResourceKind.LISTENER, List.of(listener)))
                 .contains("+ 4 dropped + 3 possibly lost")
-                .contains("trial/logs: 9 offered = 5 copied (0 refused, 2 possibly lost) + 1 waiting + 3 dropped");
+                .contains("trial/logs: 9 offered = 5 copied (0 refused, 2 possibly lost) + 1 pending + 3 dropped");
     }
 }

@@ -83,9 +83,9 @@ class RolloutCommandIT {
                   | \\u001b[2Jno space
 
                 Started       2026-12-01 02:00:00 by ops
-                Traffic       12,345 requests in, 0 streams in, 0 handed over
+                Traffic       12,345 requests in, 0 streams in, 0 delivered
                               0 failed, 0 retried, 0 possibly duplicated
-                Messages      5,000 received, 4,997 handed over
+                Messages      5,000 received, 4,997 delivered
                               3 failed, 0 possibly duplicated
                 Longest wait  40ms
                 Total time    1m 5s

@@ -7,6 +7,15 @@ import org.junit.jupiter.api.Test;
 
 class TapPrinterTest {
     @Test
+    void aMessageWithoutItsEndIsIncomplete() {
+        var event = JsonObject.of("kind", "incomplete", "bytes", 1, "text", "a");
+
+        assertThat(TapPrinter.format(event)).contains("INCOMPLETE, no separator yet");
+        assertThat(TapPrinter.format(event.put("framing", "octet_counted")))
+                .contains("INCOMPLETE, shorter than its length");
+    }
+
+    @Test
     void aMessageCannotForgeALineOrMoveTheCursor() {
         var event = JsonObject.of("kind", "message", "cluster", "one", "bytes", 7, "text", "a\n\033[2Jb");
 

@@ -49,7 +49,7 @@ class TapPointIT {
 
             var late = open(gateway, false, "");
             var waiting = next(late);
-            assertThat(waiting.kind()).isEqualTo(TapEvent.Kind.WAITING);
+            assertThat(waiting.kind()).isEqualTo(TapEvent.Kind.INCOMPLETE);
             assertThat(waiting.payload()).extracting("text").isEqualTo("{}");
 
             var searching = open(gateway, false, "needle");

@@ -127,7 +127,7 @@ public record SyslogSettings(
                         .doc("If a Director neither reads nor confirms for this long, the connection's messages go to"
                                 + " another one. With `otlp_http`, this is how long an answer may take."),
                 duration("director_idle_timeout", "1s", "1d")
-                        .doc("Says that the Directors are collectors which end a silent connection after this time."
+                        .doc("Says that the Directors are collectors which end an idle connection after this time."
                                 + " It is needed only below 4s, where such a collector looks like a proxy whose"
                                 + " collector is down."));
     }

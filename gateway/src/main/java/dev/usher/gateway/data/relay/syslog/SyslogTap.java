@@ -61,7 +61,7 @@ record SyslogTap(
         if (state != shown && framer.waitingBytes() > 0) {
             var waiting = framer.retainWaiting();
             try {
-                onAccepted(point, TapEvent.Kind.WAITING, waiting);
+                onAccepted(point, TapEvent.Kind.INCOMPLETE, waiting);
             } finally {
                 waiting.release();
             }

@@ -88,7 +88,7 @@ function condition(gateway) {
   const verdict = gateway.verdict && { ...gateway.verdict, reason: sentence(gateway.verdict.text) };
   if (state === 'silent') {
     const reason = 'It has stopped, or cannot reach the database. This is what it last reported.';
-    return { state, severity: 'warning', since, reason };
+    return { state: 'stale', severity: 'warning', since, reason };
   }
   if (!listeners) return { state, severity: 'ok', reason: 'No report: it is starting, or of an older release.' };
   if (failed?.length) return { state: 'not_ready', severity: 'error', reason: `It fails ${listing(failed)}.` };

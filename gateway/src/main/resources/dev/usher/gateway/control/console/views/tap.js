@@ -146,8 +146,8 @@ function eventItem(event) {
 /** @param {TapEvent} event */
 function disposition({ kind, cause, cluster, director, framing }) {
   if (cause) return html`<b class="failures">${kind === 'discarded' ? 'Refused' : 'Ended'}: ${cause}</b>`;
-  if (kind === 'waiting')
-    return html`<b>Waiting for ${framing === 'octet_counted' ? 'the rest of its length' : 'a separator'}</b>`;
+  if (kind === 'incomplete')
+    return html`<b>Incomplete, ${framing === 'octet_counted' ? 'shorter than its length' : 'no separator yet'}</b>`;
   return html`<span>to ${director ? `${director} of ${cluster}` : cluster}</span>`;
 }
 
