@@ -522,6 +522,8 @@ clusters:
       tokens:
         # Default: false.
         enabled: true
+        # Issuers whose JWTs count as tokens; see docs/traffic/access.md. Default: none.
+        issuers: []
         # `usher token new` generates an entry. Default: none.
         list:
             # Unique in the cluster. Required.

@@ -3,7 +3,8 @@
 imagePullSecrets: {{ toJson .all.imagePullSecrets }}
 nodeSelector: {{ toJson .own.nodeSelector }}
 tolerations: {{ toJson .own.tolerations }}
-automountServiceAccountToken: false
+{{- /* Only for a configuration that names these files, as an issuer of JWTs does. */}}
+automountServiceAccountToken: {{ contains "/run/secrets/kubernetes.io/serviceaccount/" (toJson .own) }}
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true

@@ -34,6 +34,19 @@ never with:
   export_unsupported: WebSocket, TCP, UDP
   header_timeout: gRPC, WebSocket, UDP
   header_too_large: WebSocket, UDP
+  jwt_algorithm: UDP
+  jwt_audience: UDP
+  jwt_claim: UDP
+  jwt_issuer: UDP
+  jwt_keys_unavailable: UDP
+  jwt_key_unknown: UDP
+  jwt_lapsed: UDP
+  jwt_malformed: UDP
+  jwt_not_yet_valid: UDP
+  jwt_signature: UDP
+  jwt_subject: UDP
+  jwt_too_large: UDP
+  jwt_unchecked: UDP
   loop_detected: WebSocket, TCP, UDP
   no_healthy_director: WebSocket
   no_route: UDP
@@ -71,6 +84,19 @@ meanings:
   header_too_large: The head of the request is larger than `limits.header_size` of the listener, or larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
   internal_error: The gateway met a bug of its own while it handled the exchange. The HTTP status is 503 and not 500, so that telemetry exporters send their data again.
+  jwt_algorithm: The algorithm of the JWT is not asymmetric, or does not fit its key.
+  jwt_audience: The JWT is meant for another audience.
+  jwt_claim: A claim of the JWT is missing, or is no valid attribute.
+  jwt_issuer: The issuer of the JWT is not accepted here.
+  jwt_keys_unavailable: The JWT's key is not known, and the issuer's keys cannot be fetched.
+  jwt_key_unknown: The issuer does not publish the key that the JWT names.
+  jwt_lapsed: The JWT of an open exchange has expired, or its key is no longer published.
+  jwt_malformed: The token is no signed JWT, lacks `sub` or `exp`, or has a critical extension.
+  jwt_not_yet_valid: The JWT's `nbf` is more than a minute ahead.
+  jwt_signature: The signature of the JWT is wrong.
+  jwt_subject: The subject of the JWT is not allowed here.
+  jwt_too_large: The JWT is longer than 8KiB.
+  jwt_unchecked: "A new JWT could not be checked now: too many wait, its address has sent over 100 different bad ones and goes on with over 10 a second, or its key is unknown and the keys were fetched less than 5 s ago."
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
   loop_detected: The request has come back, through listeners, other gateways or proxies, to the listener and route that have relayed it, or has passed ten gateways. The HTTP status is 503 and not 508, so that senders keep their data.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.
@@ -90,7 +116,7 @@ meanings:
   token_attribute_missing: "The access token is valid, but lacks an attribute that the service sends as a header or in its `path_prefix`. In a path, the attribute must be one plain segment, and a request without a token is refused too."
   token_expired: The access token is known, but its expiry date has passed.
   token_missing: The listener or the cluster requires an access token, and the client sent none.
-  token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open.
+  token_revoked: The access token was revoked, or it was removed from the configuration file while the exchange that it had authorised was still open. The same holds for a JWT's issuer or subject.
   token_scope: The access token is valid, but not at this listener or not from this source address.
   token_unknown: The cluster has no such access token. The token is mistyped, belongs to another cluster, was removed from the configuration file, or is older than the cluster's last 1,000 revoked tokens.
   unknown_cluster: The route names a cluster that exists neither in the configuration file nor in the store.
@@ -115,6 +141,19 @@ remedies:
   header_too_large: Let the client send fewer or shorter headers, or raise `limits.header_size` and the Director's own limit.
   idle_timeout: Nothing, if the client connects again when it has data. Otherwise raise `timeouts.idle`, or let the client send keep-alive messages.
   internal_error: Find the stack trace in the gateway's process log, and report it as a bug.
+  jwt_algorithm: Let the issuer sign them with RSA, ECDSA or Ed25519.
+  jwt_audience: Let the senders ask for the audience that `usher explain --refused` names.
+  jwt_claim: "`usher explain --refused` names the claim."
+  jwt_issuer: Compare `access.tokens.issuers` with `usher explain --refused`.
+  jwt_keys_unavailable: The gateway's log names the issuer and the reason.
+  jwt_key_unknown: Check from where the keys come, and that the senders renew their tokens.
+  jwt_lapsed: Nothing, if the sender connects again with a new JWT.
+  jwt_malformed: "`usher explain --refused` says what they lack."
+  jwt_not_yet_valid: Check the clocks of the gateway and the issuer.
+  jwt_signature: Check from where the keys come, and that the tokens are sent whole.
+  jwt_subject: Compare the issuer's subjects with `usher explain --refused`.
+  jwt_too_large: Let the issuer put fewer claims into them.
+  jwt_unchecked: "`usher explain --refused` names the limit and the senders."
   listener_changed: Nothing, if the client connects again. If the listener was removed, point the client at another one.
   loop_detected: Follow the request id through the access logs of the gateways, and correct the target, fallback or copy that leads back. Two gateways that are each other's fallback refuse this way while both clusters are down.
   no_healthy_director: Run `usher get directors` to see why each one is out. Start the Directors, end their drains, or correct the cluster's `health` settings if the checks ask the wrong port or path.
@@ -132,7 +171,7 @@ remedies:
   tls_on_plain_syslog: Point the sender at a listener with `tls`, or turn its TLS off.
   tls_handshake_failed: Read `detail` in the access log. Check that the client trusts the listener's certificate, supports its TLS versions and ciphers, and presents a certificate if `tls.client_ca_file` is set.
   token_attribute_missing: "`usher explain --token NAME` names the attribute. Add it in the configuration file, or with `usher edit token NAME --cluster CLUSTER`."
-  token_expired: Create a new token with `usher create token`, and give it to the client. `usher_token_not_after_seconds` shows which tokens expire next.
+  token_expired: Create a new token with `usher create token`, and give it to the client. `usher_token_not_after_seconds` shows which tokens expire next. A sender with an expired JWT does not read its renewed token; restart or update it.
   token_missing: "Let the client send `Authorization: Bearer TOKEN`. For Devices that cannot send a token, set `token: not_required` on their listener, and restrict them by address."
   token_revoked: Nothing, if the client is meant to be locked out. Otherwise give it a new token.
   token_scope: Compare the token's `listeners` and `sources` with the access log, and create a token that covers this client.

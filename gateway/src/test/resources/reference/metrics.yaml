@@ -111,6 +111,8 @@ metrics:
   usher_token_last_used_seconds: The time at which a valid token was last used, in seconds since the epoch, or 0 if it never was. At most 50 tokens of a cluster have a series.
   usher_token_not_after_seconds: The time at which a valid token expires, in seconds since the epoch. The 50 tokens of a cluster that expire first have a series.
   usher_tokens: The number of a cluster's tokens that are not revoked, by whether they have expired, expire within 7 days, or are valid for longer.
+  usher_issuer_keys: The number of keys in use for an issuer of JWTs. With 0, its tokens get 503.
+  usher_issuer_up: 1 if the last fetch of an issuer's keys has succeeded, and otherwise 0.
   usher_tokens_silent: The number of a cluster's valid tokens that have been used, but not within the last hour.
   usher_udp_drops_total: The number of datagrams that the kernel dropped before the gateway could read them.
   usher_udp_receive_buffer_asked_bytes: The size of the receive buffer that the listener asked of the kernel for each socket.

@@ -26,6 +26,7 @@ import dev.usher.gateway.data.director.RetryBudget;
 import dev.usher.gateway.data.director.ServiceRotation;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -139,7 +140,8 @@ public class PickBenchmark {
                 HealthSettings.CheckKind.TCP, SERVICE, "/", oneSecond, oneSecond, Duration.ofSeconds(10), 2, 2);
         var balancing = BalancingSettings.KEYS.fixed("policy", policy).defaults();
         var policies = new ClusterPolicies(balancing, healthCheck, RetrySettings.DEFAULT, Map.of(), null, null);
-        var cluster = new Cluster(name, true, directors, null, false, TokenDigestIndex.EMPTY, policies, Map.of());
+        var cluster =
+                new Cluster(name, true, directors, null, false, TokenDigestIndex.EMPTY, List.of(), policies, Map.of());
         var directorStates = new DirectorStateRegistry();
         directors.forEach(director ->
                 directorStates.of(director).updateHealthCheckStatus(new HealthStatus(DirectorHealth.UP, "checked", 0)));

@@ -119,7 +119,8 @@ public class TokenBenchmark {
         var name = new ClusterName("benchmark");
         var service = new ServiceName("http");
 
-        var cluster = new Cluster(name, true, List.of(), null, true, tokens, ClusterPolicies.DEFAULTS, services);
+        var cluster =
+                new Cluster(name, true, List.of(), null, true, tokens, List.of(), ClusterPolicies.DEFAULTS, services);
         var listenerName = new ListenerName("agents");
         var listener = new ListenerPolicy(
                 listenerName, List.of(), null, IpAllowList.of(List.of()), TokenRequirement.AS_CLUSTER);

@@ -16,6 +16,7 @@ import dev.usher.gateway.control.api.server.AdminServerBinding;
 import dev.usher.gateway.control.api.server.LocalApiServer;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
+import dev.usher.gateway.control.monitoring.IssuerMonitor;
 import dev.usher.gateway.control.monitoring.UpkeepFindings;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.report.GatewayReport;
@@ -103,8 +104,16 @@ final class AdminBuilder {
                 context.ticker(),
                 events);
         var gauges = new ControlPlaneMetrics(api, control.controlChannel()::authority);
-        data.meters().controlPlaneGauges(gauges::write);
-        data.dataPlane().overview().include(new UpkeepFindings(api, control.controlChannel()::authority)::current);
+        var issuers = new IssuerMonitor(control.jwtChecker());
+        data.meters().controlPlaneGauges(out -> {
+            gauges.write(out);
+            issuers.write(out);
+        });
+        var upkeep = new UpkeepFindings(api, control.controlChannel()::authority);
+        data.dataPlane()
+                .overview()
+                .include(() -> Stream.concat(issuers.findings().stream(), upkeep.current().stream())
+                        .toList());
         var server = startServer(api, data.certificates());
         context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.

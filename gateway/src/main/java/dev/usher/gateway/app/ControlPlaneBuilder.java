@@ -1,6 +1,7 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.cluster.ClusterEditor;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
@@ -12,6 +13,7 @@ import dev.usher.gateway.control.discovery.DiscoveryLog;
 import dev.usher.gateway.control.discovery.PoolDiscovery;
 import dev.usher.gateway.control.growth.GrowthEditor;
 import dev.usher.gateway.control.growth.GrowthPoller;
+import dev.usher.gateway.control.issuer.JwtChecker;
 import dev.usher.gateway.control.publish.LeavingDirectors;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
@@ -31,6 +33,8 @@ import dev.usher.gateway.data.net.CertificateLoadException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -57,6 +61,7 @@ final class ControlPlaneBuilder {
             RosterWatcherRegistry rosterWatchers,
             ConfigurationReconciler reconciler,
             PoolDiscovery discovery,
+            JwtChecker jwtChecker,
             @Nullable SharedStoreHeartbeat heartbeat,
             @Nullable StoreApiDependencies storeApi) {}
 
@@ -101,6 +106,8 @@ final class ControlPlaneBuilder {
         var reconciler = new ConfigurationReconciler(context.configuration(), stored, targets);
         context.onStop(reconciler::close);
 
+        var jwtChecker = startJwtChecker();
+        dataPlane.verifyJwtsWith(jwtChecker);
         dataPlane.setDiscovering(true);
         reconciler.start(timers);
         discovery.awaitFirstLookups();
@@ -126,7 +133,7 @@ final class ControlPlaneBuilder {
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
         return new Components(
-                clusterStates, holds, channel, rosterWatchers, reconciler, discovery, heartbeat, storeApi);
+                clusterStates, holds, channel, rosterWatchers, reconciler, discovery, jwtChecker, heartbeat, storeApi);
     }
 
     private List<DirectorStatus> statusesOf(ClusterName pool, DataPlaneBuilder.Components data) {
@@ -137,6 +144,13 @@ final class ControlPlaneBuilder {
                         .filter(director -> !director.isLeaving())
                         .map(data.health()::statusOf)
                         .toList();
+    }
+
+    private JwtChecker startJwtChecker() {
+        var thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("jwt-checks").factory(), new ThreadPoolExecutor.DiscardPolicy());
+        context.onStop(thread::shutdownNow);
+        return JwtChecker.start(context.snapshots(), Timers.on(thread), ticker);
     }
 
     private PoolDiscovery newDiscovery() {

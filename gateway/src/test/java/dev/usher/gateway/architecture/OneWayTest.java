@@ -33,6 +33,7 @@ class OneWayTest {
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
                 .containsOnly(
                         "Authoriser.authenticate",
+                        "Authoriser.authenticateSent",
                         "Authoriser.expiry",
                         "Authoriser.runStages",
                         "Authoriser.canSetHeaders");

@@ -92,6 +92,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.control.authentication",
                     List.of(
+                            "gateway.control.issuer",
                             "gateway.core",
                             "foundation.configreader",
                             "gateway.control.store",
@@ -149,6 +150,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.control.monitoring",
                     List.of(
+                            "gateway.control.issuer",
                             "gateway.control.report",
                             "gateway.control.incident",
                             "gateway.core",
@@ -218,6 +220,7 @@ record PackageRules(String root) {
                             "gateway.control.api.json",
                             "gateway.control.store",
                             "foundation.time")),
+            Map.entry("gateway.control.issuer", List.of("gateway.core", "foundation.configreader", "foundation.time")),
             Map.entry("gateway.control.console", List.of("membership.protocol")),
             Map.entry("gateway.app", List.of("gateway", "membership", "foundation")),
             Map.entry(
@@ -293,7 +296,7 @@ record PackageRules(String root) {
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
             Map.entry("com.cronutils", List.of("gateway.core.config")),
-            Map.entry("com.nimbusds", List.of("gateway.control.authentication")),
+            Map.entry("com.nimbusds", List.of("gateway.control.issuer", "gateway.control.authentication")),
             Map.entry(
                     "com.hazelcast", List.of("gateway.control.roster", "membership.discovery", "membership.hazelcast")),
             Map.entry("java.sql", List.of("gateway.control.store.sql")),

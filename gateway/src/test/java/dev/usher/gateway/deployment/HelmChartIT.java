@@ -113,6 +113,18 @@ class HelmChartIT {
     }
 
     @Test
+    void onlyAGatewayThatNamesTheServiceAccountGetsItsToken() throws IOException {
+        assertThat(at(gateways, POD + "/automountServiceAccountToken")).hasToString("false");
+
+        render("""
+    gateway: {config: {clusters: [{access: {tokens: {issuers: [
+      {credential_file: /var/run/secrets/kubernetes.io/serviceaccount/token}]}}}]}}""");
+
+        assertThat(at(gateways, POD + "/automountServiceAccountToken")).hasToString("true");
+        assertThat(at(directors(), POD + "/automountServiceAccountToken")).hasToString("false");
+    }
+
+    @Test
     void aServiceOffersAListenerAtAnotherPort() throws IOException {
         render("services: {ports: {agents: 443, syslog-tcp: 514, syslog-udp: 514}}");
 

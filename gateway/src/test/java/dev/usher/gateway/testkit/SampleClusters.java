@@ -85,6 +85,7 @@ public final class SampleClusters {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
+                List.of(),
                 SampleSettings.policies(policy, check, RetrySettings.DEFAULT),
                 Map.of());
     }
@@ -98,6 +99,7 @@ public final class SampleClusters {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.EMPTY,
+                List.of(),
                 cluster.policies(),
                 Map.of());
     }
@@ -138,6 +140,7 @@ public final class SampleClusters {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
+                List.of(),
                 SampleSettings.policies(balancing, RebalanceSettings.DEFAULT, check, RetrySettings.DEFAULT),
                 Map.of());
     }

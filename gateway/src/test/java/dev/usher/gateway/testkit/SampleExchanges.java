@@ -83,6 +83,7 @@ public final class SampleExchanges {
                 allowList,
                 tokensRequired,
                 tokens,
+                List.of(),
                 SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, healthCheck, RetrySettings.DEFAULT),
                 Map.of());
     }

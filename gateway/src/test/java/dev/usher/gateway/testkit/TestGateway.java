@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.control.issuer.JwtChecker;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
@@ -130,6 +131,7 @@ public final class TestGateway implements AutoCloseable {
                         this::newChannel,
                         options.connectionsPerDirector,
                         options.bufferBytes));
+        dataPlane.verifyJwtsWith(JwtChecker.start(snapshots, Timers.on(scheduler), ticker));
         var drainer = new DirectorDrainer(
                 directorStates, dataPlane::cut, endedDrains::incrementAndGet, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
@@ -258,6 +260,7 @@ public final class TestGateway implements AutoCloseable {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
+                cluster.issuers(),
                 cluster.policies(),
                 cluster.services()));
     }
@@ -276,6 +279,7 @@ public final class TestGateway implements AutoCloseable {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 cluster.tokens(),
+                cluster.issuers(),
                 cluster.policies(),
                 cluster.services()));
     }

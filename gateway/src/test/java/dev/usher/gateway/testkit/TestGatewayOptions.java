@@ -395,6 +395,7 @@ public final class TestGatewayOptions {
                 clusterAllowList,
                 configured != null && !tokens.isEmpty(),
                 TokenDigestIndex.of(tokens),
+                List.of(),
                 SampleSettings.policies(balancing, rebalance, check, retries),
                 Map.of(SampleClusters.HTTP, service));
         return new ConfigurationSnapshot(

@@ -159,6 +159,40 @@ class ClusterSettingsIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("soak")
+    void anIssuerIsAddedEditedAndRemoved() {
+        var path = createCluster("jwt");
+        var page = open(path + "/access");
+        var form = new FormPage(page);
+
+        form.click("Add issuer…");
+        form.fill("Issuer name", "prod", "Issuer URL", "https://127.0.0.1:1", "Audience", "usher");
+        form.click("Add issuer");
+        form.assertError("Subjects", "Expected");
+        form.assertAccessibleAndFitsAPhone();
+        form.fill(
+                "Subjects",
+                "system:serviceaccount:*:otel-agent\n<b>",
+                "Attributes from claims",
+                "tenant=/kubernetes.io/namespace");
+        form.confirm("Add issuer");
+        form.click("Edit issuer prod");
+        form.fill("Fixed attributes", "region=eu");
+        form.confirm("Save");
+        form.assertShows("Access tokens are off");
+        form.click("Turn on…");
+        form.save(1);
+
+        List.of("otel-agent, <b>", "region=eu, tenant from /kubernetes.io/namespace")
+                .forEach(form::assertShows);
+        screenshot(page, "issuers");
+        form.assertAccessibleAndFitsAPhone();
+        form.click("Remove issuer prod");
+        form.confirm("Remove prod");
+        form.assertShows("There is no issuer yet.");
+    }
+
+    @Test
     void aTokenIsShownOnceAndWorksUntilItIsRevoked() {
         var path = createCluster("tok");
         gateway().route("tok");

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
-import static dev.usher.gateway.control.authentication.OidcHttpClient.requireSecure;
+import static dev.usher.gateway.control.issuer.IssuerClient.requireSecure;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -36,27 +36,37 @@ import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import dev.usher.gateway.control.issuer.IssuerClient;
+import dev.usher.gateway.core.config.process.ForwardProxy;
 import dev.usher.gateway.core.config.process.OidcSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import net.minidev.json.JSONObject;
 import org.jspecify.annotations.Nullable;
 
 /// One step of the authorization code flow with PKCE. Each step reads the provider's metadata and keys anew: logins
-/// are rare, and so neither an outage nor a rotated key leaves anything stale. Failures are [OidcException]s.
-///
-/// Only this class and its HTTP client use Nimbus, which therefore loads at the first login.
+/// are rare, and so neither an outage nor a rotated key leaves anything stale. Failures are [OidcException]s
+/// or `IssuerUnavailableException`s.
 /// *Confined to one thread,* which it blocks.
 final class OidcCodeFlow implements AutoCloseable {
 
     private final OidcSettings settings;
     private final ClientID clientId;
-    private final OidcHttpClient http;
+    private final IssuerClient http;
 
     OidcCodeFlow(OidcSettings settings) {
         this.settings = settings;
         this.clientId = new ClientID(settings.clientId());
-        this.http = new OidcHttpClient(settings);
+        var authorities = settings.authorities();
+        var proxy = settings.proxy();
+        var withoutConnection = proxy == null
+                ? "Behind a proxy, set admin.oidc.proxy; the gateway does not read HTTPS_PROXY or NO_PROXY."
+                : "Check admin.oidc.proxy.";
+        this.http = new IssuerClient(
+                authorities == null ? null : authorities.reveal(),
+                proxy == null ? null : ForwardProxy.parse(proxy),
+                new IssuerClient.Hints("Check admin.oidc.ca.", withoutConnection));
     }
 
     /// Where the browser logs in.
@@ -117,17 +127,12 @@ final class OidcCodeFlow implements AutoCloseable {
     }
 
     private OIDCProviderMetadata discover() {
-        var issuer = settings.issuer().toString().replaceFirst("/$", "");
-        var url = URI.create(issuer + "/.well-known/openid-configuration");
         try {
-            var provider = OIDCProviderMetadata.parse(http.get(url));
-            if (!List.of(issuer, issuer + "/").contains(provider.getIssuer().getValue())) {
-                throw OidcException.unavailable(
-                        "The provider's issuer: " + provider.getIssuer() + " (expected: " + issuer + ")");
-            }
-            return provider;
+            return OIDCProviderMetadata.parse(
+                    new JSONObject(http.discover(settings.issuer().toString(), null)));
         } catch (ParseException | IllegalArgumentException e) {
-            throw OidcException.unavailable(url + ": " + e.getMessage() + " (expected: an OpenID provider's metadata)");
+            throw OidcException.unavailable(
+                    settings.issuer() + ": " + e.getMessage() + " (expected: an OpenID provider's metadata)");
         }
     }
 
@@ -164,11 +169,9 @@ final class OidcCodeFlow implements AutoCloseable {
         var url = requireSecure("jwks_uri", provider.getJWKSetURI());
         try {
             var keys = new JWSVerificationKeySelector<>(
-                    JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(JWKSet.parse(http.get(url))));
+                    JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(new JWKSet(http.keys(url, null))));
             return new IDTokenValidator(provider.getIssuer(), clientId, keys, null)
                     .validate(tokens.getIDToken(), new Nonce(attempt.nonce()));
-        } catch (java.text.ParseException _) {
-            throw OidcException.unavailable(url + ": malformed response (expected: a JSON Web Key Set)");
         } catch (BadJOSEException | JOSEException e) {
             throw OidcException.refused("ID token: " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.authentication;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.issuer.IssuerUnavailableException;
 import dev.usher.gateway.core.config.process.OidcSettings;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -100,7 +101,10 @@ public final class OidcLogins {
             var result = step.apply(flow);
             outageLogged.set(false);
             return result;
-        } catch (OidcException e) {
+        } catch (OidcException | IssuerUnavailableException failure) {
+            var e = failure instanceof OidcException own
+                    ? own
+                    : OidcException.unavailable(String.valueOf(failure.getMessage()));
             if (e.reason() == OidcException.Reason.PROVIDER_UNAVAILABLE && !outageLogged.getAndSet(true)) {
                 LOG.log(Level.WARNING, "{0}", e.getMessage());
             }

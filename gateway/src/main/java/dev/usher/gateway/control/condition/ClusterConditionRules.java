@@ -191,7 +191,9 @@ public record ClusterConditionRules(
         }
         var token = expiry.token();
         if (token == null || token.expires() <= now) {
-            return State.NO_VALID_TOKEN.error("No token is valid. Requests that need one are refused.");
+            return expiry.hasIssuers()
+                    ? Condition.HEALTHY
+                    : State.NO_VALID_TOKEN.error("No token is valid. Requests that need one are refused.");
         }
         long left = token.expires() - now;
         return left > TOKEN_WARNING_MILLIS

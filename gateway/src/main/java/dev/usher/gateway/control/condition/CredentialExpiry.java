@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 record CredentialExpiry(
         List<ValidityPeriod> certificates,
         boolean tokensRequired,
+        boolean hasIssuers,
         @Nullable ValidToken token) {
     /// @param expires in milliseconds since the epoch; [Long#MAX_VALUE] for never
     record ValidToken(TokenName name, long expires) {}
@@ -41,7 +42,8 @@ record CredentialExpiry(
                 requirements.isEmpty() || requirements.contains(ListenerSettings.TokenRequirement.AS_CLUSTER);
         boolean required = requirements.contains(ListenerSettings.TokenRequirement.REQUIRED)
                 || (clusterDecides && cluster.access().tokens().enabled());
-        return new CredentialExpiry(certificates, required, token);
+        return new CredentialExpiry(
+                certificates, required, !cluster.access().tokens().issuers().isEmpty(), token);
     }
 
     /// The valid token of each cluster that expires first. Not from the snapshot, which follows a change later.

@@ -108,6 +108,7 @@ public final class SnapshotBuilder {
                 tokens.enabled(),
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
+                tokens.issuers(),
                 policies,
                 services(policies));
     }

@@ -87,6 +87,7 @@ final class SnapshotStateMerger {
                 reuse(before == null ? null : before.allowList(), declared.allowList()),
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),
+                before != null && before.issuers().equals(declared.issuers()) ? before.issuers() : declared.issuers(),
                 declared.policies(),
                 declared.services());
         return before != null && next.equals(before) ? before : next;

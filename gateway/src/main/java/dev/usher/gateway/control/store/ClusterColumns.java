@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.configreader.ConfigMistake;
+import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
@@ -8,6 +9,7 @@ import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.ClusterTypeKeys;
 import dev.usher.gateway.core.config.cluster.Coordination;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
@@ -51,6 +53,8 @@ final class ClusterColumns implements RowFormat.Columns {
         var restriction = settings.access().restriction();
         var policies = new JsonObject().put(SIDECAR_REVISION, settings.revision());
         Since.stored(ClusterPolicies.KEYS, settings.policies().withSecrets(ClusterColumns::ciphertext))
+                .forEach(policies::put);
+        Since.stored(IssuerSettings.STORED, settings.access().tokens().issuers())
                 .forEach(policies::put);
         var growth = row.growth() == null ? null : row.growth().encode();
         var type = StoredType.of(settings.type(), policies.encode());
@@ -103,6 +107,7 @@ final class ClusterColumns implements RowFormat.Columns {
         var json = understood("settings", JsonObject::new);
         int sidecarRevision =
                 json.isPresent() && json.get().remove(SIDECAR_REVISION) instanceof Integer revision ? revision : 1;
+        var issuers = json.map(this::takeIssuers).orElse(List.of());
         return new ClusterSettings(
                 new ClusterName(text("name")),
                 flag("enabled"),
@@ -112,8 +117,20 @@ final class ClusterColumns implements RowFormat.Columns {
                 new ClusterAccessSettings(
                         new ClusterAccessSettings.Restriction(
                                 flag("restricted"), understoodItems("sources", IpRange::parse)),
-                        new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of())),
+                        new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of(), issuers, Map.of())),
                 json.map(this::policies).orElse(ClusterPolicies.DEFAULTS));
+    }
+
+    /// An unknown key may restrict an issuer, and without one entry a later one might apply. So all count, or none.
+    private List<IssuerSettings> takeIssuers(JsonObject json) {
+        var items = json.remove("issuers");
+        if (items == null) {
+            return List.of();
+        }
+        var parsed =
+                ConfigReader.parseStoredJson(JsonObject.of("issuers", items).encode(), IssuerSettings.STORED::read);
+        parsed.mistakes().forEach(mistake -> report("settings." + mistake.path() + ": " + mistake.problem()));
+        return parsed.mistakes().isEmpty() ? Objects.requireNonNull(parsed.value()) : List.of();
     }
 
     private Coordination coordination() {

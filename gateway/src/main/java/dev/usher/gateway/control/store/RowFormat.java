@@ -380,7 +380,7 @@ public record RowFormat<T>(
                 columns.text("id"),
                 // No cluster has the token's id as its name.
                 columns.understood("cluster", ClusterName::new).orElseGet(() -> new ClusterName(columns.text("id"))),
-                columns.understood("name", TokenName::new).orElseGet(() -> new TokenName(columns.text("id"))),
+                columns.understood("name", TokenName::parse).orElseGet(() -> new TokenName(columns.text("id"))),
                 columns.understood("digest", TokenDigest::parse)
                         .orElseThrow(() -> new IllegalArgumentException("the token is left out")),
                 columns.number("created"),

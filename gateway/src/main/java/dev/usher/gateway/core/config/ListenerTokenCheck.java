@@ -47,13 +47,11 @@ record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
             return;
         }
         boolean alwaysRequired = listener.tokenRequirement() != TokenRequirement.AS_CLUSTER;
-        if (alwaysRequired && tokens.list().isEmpty()) {
+        if (alwaysRequired && tokens.isEmpty()) {
             section.addWarning(
                     "token", "required, but cluster " + cluster.name() + " has no token: every request is rejected");
         }
-        if (listener.tokenRequirement() == TokenRequirement.AS_CLUSTER
-                && !tokens.enabled()
-                && !tokens.list().isEmpty()) {
+        if (listener.tokenRequirement() == TokenRequirement.AS_CLUSTER && !tokens.enabled() && !tokens.isEmpty()) {
             section.addWarning(
                     "token",
                     "requests to cluster " + cluster.name() + " need no token, although it has some: its"

@@ -88,7 +88,22 @@ public enum RejectionCause {
     /// A connection to a syslog listener began with a TLS handshake in the place of a message.
     TLS_ON_PLAIN_SYSLOG,
     /// It began with the `open` command of RELP.
-    RELP_ON_SYSLOG;
+    RELP_ON_SYSLOG,
+    JWT_TOO_LARGE,
+    JWT_MALFORMED,
+    JWT_ALGORITHM,
+    JWT_ISSUER,
+    JWT_KEY_UNKNOWN,
+    JWT_SIGNATURE,
+    JWT_AUDIENCE,
+    JWT_NOT_YET_VALID,
+    JWT_SUBJECT,
+    JWT_CLAIM,
+    JWT_KEYS_UNAVAILABLE,
+    /// A limit keeps the gateway from checking a new JWT now.
+    JWT_UNCHECKED,
+    /// The JWT that an exchange began with has expired, or its key is gone. The sender probably has a new one.
+    JWT_LAPSED;
 
     private final String code = name().toLowerCase(Locale.ROOT);
 
@@ -100,9 +115,19 @@ public enum RejectionCause {
     /// Whether the gateway has ended the exchange in the ordinary course of things.
     public boolean isPlanned() {
         return switch (this) {
-            case DIRECTOR_DRAINED, REBALANCED, ROUTE_CHANGED, SHUTTING_DOWN, IDLE_TIMEOUT, LISTENER_CHANGED -> true;
+            case DIRECTOR_DRAINED,
+                    REBALANCED,
+                    ROUTE_CHANGED,
+                    SHUTTING_DOWN,
+                    IDLE_TIMEOUT,
+                    LISTENER_CHANGED,
+                    JWT_LAPSED -> true;
             default -> false;
         };
+    }
+
+    public boolean isAboutToken() {
+        return code.startsWith("token_") || code.startsWith("jwt_");
     }
 
     /// Whether the failure is the Director's.

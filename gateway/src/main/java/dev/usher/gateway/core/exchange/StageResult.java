@@ -15,10 +15,17 @@ public sealed interface StageResult<T> {
     /// @param routed names the cluster in log and metrics; null when the request was rejected before its
     /// cluster was known
     /// @param token the one that was refused, if the cluster knows it
+    /// @param detail explains the cause to people
     record Rejected<T>(
             RejectionCause cause,
             @Nullable RoutedExchange routed,
-            @Nullable Token token) implements StageResult<T> {
+            @Nullable Token token,
+            @Nullable String detail) implements StageResult<T> {
+
+        public Rejected(RejectionCause cause, @Nullable RoutedExchange routed, @Nullable Token token) {
+            this(cause, routed, token, null);
+        }
+
         public Rejected(RejectionCause cause, @Nullable RoutedExchange routed) {
             this(cause, routed, null);
         }

@@ -1,14 +1,59 @@
 package dev.usher.gateway.core.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usher.foundation.address.NameSyntax;
+import java.net.URLDecoder;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The name of an access token, unique in its cluster. Unlike the token's value, it may be logged.
 ///
-/// At most 64 letters, digits, `-`, `_` or `.`, the first one a letter or digit. *Immutable.*
+/// At most 64 letters, digits, `-`, `_` or `.`, the first one a letter or digit. A JWT is named `ISSUER/SUBJECT`.
+/// *Immutable.*
 public record TokenName(String value) implements Comparable<TokenName> {
 
+    /// The limit of OpenID Connect.
+    public static final int SUBJECT_MAX = 255;
+
+    private static final String PLAIN = "\\w.:@/|~-";
+    private static final Pattern ESCAPED = Pattern.compile("[^" + PLAIN + "]");
+    private static final Pattern OF_JWT = Pattern.compile(NameSyntax.REGEX + "/[%" + PLAIN + "]+");
+
     public TokenName {
-        NameSyntax.check("token name", value);
+        if (!isOfJwt(value)) {
+            NameSyntax.check("token name", value);
+        }
+    }
+
+    /// The name that an operator gives to a token.
+    public static TokenName parse(String text) {
+        NameSyntax.check("token name", text);
+        return new TokenName(text);
+    }
+
+    /// Other characters are percent-encoded, as the name stands unquoted in logs and headers.
+    public static TokenName ofJwt(String issuer, String subject) {
+        var hex = HexFormat.of().withPrefix("%").withUpperCase();
+        return new TokenName(issuer + "/"
+                + ESCAPED.matcher(subject)
+                        .replaceAll(found -> hex.formatHex(found.group().getBytes(UTF_8))));
+    }
+
+    public static boolean isOfJwt(String text) {
+        return OF_JWT.matcher(text).matches();
+    }
+
+    /// Null unless it names a JWT of that issuer.
+    public @Nullable String subjectAt(String issuer) {
+        try {
+            return value.startsWith(issuer + "/")
+                    ? URLDecoder.decode(value.substring(issuer.length() + 1), UTF_8)
+                    : null;
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.usher.foundation.crypto.Sha256;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /// The secret text of an access token: generates, validates and digests it. Agents send it; an operator
@@ -16,6 +17,9 @@ import java.util.zip.CRC32;
 public final class TokenValue {
 
     public static final String PREFIX = "usher_";
+
+    /// Finds a JWT in a text that is to be shown, also one whose end is cut off.
+    public static final Pattern JWT = Pattern.compile("eyJ[\\w-]{8,400}+\\.ey[\\w.-]*+");
 
     /// Length of every token in characters, all ASCII.
     public static final int LENGTH = 55;

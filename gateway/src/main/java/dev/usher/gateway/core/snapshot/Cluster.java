@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.cluster.BalancingSettings;
 import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.DirectorHost;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.config.cluster.PathPrefix;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.config.cluster.RetrySettings;
@@ -33,6 +34,7 @@ public record Cluster(
         @Nullable IpAllowList allowList,
         boolean tokensRequired,
         TokenDigestIndex tokens,
+        List<IssuerSettings> issuers,
         ClusterPolicies policies,
         Map<ServiceName, Service> services) {
 
@@ -83,6 +85,7 @@ public record Cluster(
 
     public Cluster {
         directors = List.copyOf(directors);
+        issuers = List.copyOf(issuers);
         services = Map.copyOf(services);
     }
 

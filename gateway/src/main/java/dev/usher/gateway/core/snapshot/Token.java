@@ -1,9 +1,11 @@
 package dev.usher.gateway.core.snapshot;
 
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAllowList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param listeners the listeners at which it is valid; empty for all
 /// @param sources the source addresses from which it is valid; null for all
 /// @param bytesPerSecond 0 for no limit
+/// @param jwt null for a stored token. The digest of a JWT stands for its subject, so it outlasts a renewal.
 public record Token(
         TokenName name,
         TokenDigest digest,
@@ -21,11 +24,27 @@ public record Token(
         Set<ListenerName> listeners,
         @Nullable IpAllowList sources,
         Map<String, String> attributes,
-        long bytesPerSecond) {
+        long bytesPerSecond,
+        @Nullable Jwt jwt) {
+
+    /// @param issuer the name of the one among `judgedBy` that admits it
+    public record Jwt(SignedClaims claims, String issuer, List<IssuerSettings> judgedBy) {}
 
     public Token {
         listeners = Set.copyOf(listeners);
         attributes = Map.copyOf(attributes);
+    }
+
+    /// A stored token.
+    public Token(
+            TokenName name,
+            TokenDigest digest,
+            long expiresAtMillis,
+            Set<ListenerName> listeners,
+            @Nullable IpAllowList sources,
+            Map<String, String> attributes,
+            long bytesPerSecond) {
+        this(name, digest, expiresAtMillis, listeners, sources, attributes, bytesPerSecond, null);
     }
 
     /// A token without attributes or a limit.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.tap;
 
+import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.gateway.core.status.DetectedFraming;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -19,8 +20,9 @@ public record TapPayload(
     public static final int SHOWN_BYTES_MAX = 2048;
 
     /// A sender at the wrong port may send its token, or a whole HTTP request, as messages. A token may be cut off.
-    private static final Pattern CREDENTIAL = Pattern.compile(
-            "(usher_(?:[\\w-]{32,}+|[\\w-]*+\\z))|(?i:^bearer |(?:authorization|cookie|api-?key|-token): ?)([^\r\n]+)");
+    private static final Pattern CREDENTIAL =
+            Pattern.compile("(" + TokenValue.JWT + "|usher_(?:[\\w-]{32,}+|[\\w-]*+\\z))"
+                    + "|(?i:^bearer |(?:authorization|cookie|api-?key|-token): ?)([^\r\n]+)");
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1a\\x1c-\\x1f]");
 
     /// @param beginning one character for each byte

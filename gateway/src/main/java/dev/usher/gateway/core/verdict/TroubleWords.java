@@ -181,6 +181,69 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.FINAL,
                         "tokens at %s {lack|lacked} an attribute",
                         "Add the attribute that usher explain names.");
+            case JWT_TOO_LARGE ->
+                new TroubleWords(
+                        Nature.FINAL, "JWTs at %s {are|were} too long", "Let the issuer put fewer claims into them.");
+            case JWT_MALFORMED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {are|were} malformed",
+                        "usher explain --refused says what they lack.");
+            case JWT_ALGORITHM ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {have|had} a wrong algorithm",
+                        "Let the issuer sign them with RSA, ECDSA or Ed25519.");
+            case JWT_ISSUER ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {have|had} an unknown issuer",
+                        "Compare access.tokens.issuers with usher explain --refused.");
+            case JWT_KEY_UNKNOWN ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {name|named} a key that their issuer does not publish",
+                        "Check from where the keys come, and that the senders renew their tokens.");
+            case JWT_SIGNATURE ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {have|had} a wrong signature",
+                        "Check from where the keys come, and that the tokens are sent whole.");
+            case JWT_AUDIENCE ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {are|were} meant for another audience",
+                        "Let the senders ask for the audience that usher explain --refused names.");
+            case JWT_NOT_YET_VALID ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {are|were} not valid yet",
+                        "Check the clocks of the gateway and the issuer.");
+            case JWT_SUBJECT ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {have|had} a subject that is not allowed",
+                        "Compare the issuer's subjects with usher explain --refused.");
+            case JWT_CLAIM ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "JWTs at %s {lack|lacked} a valid claim for an attribute",
+                        "usher explain --refused names the claim.");
+            case JWT_KEYS_UNAVAILABLE ->
+                new TroubleWords(
+                        Nature.UNAVAILABLE,
+                        "the keys for JWTs at %s {cannot|could not} be fetched",
+                        "The gateway's log names the issuer and the reason.");
+            case JWT_UNCHECKED ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "JWTs at %s {come|came} too fast to be checked",
+                        "usher explain --refused names the limit and the senders.");
+            case JWT_LAPSED ->
+                new TroubleWords(
+                        Nature.PLANNED,
+                        "streams at %s {outlast|outlasted} their JWTs",
+                        "Their senders need to connect again with a new one.");
             case NO_ROUTE ->
                 new TroubleWords(
                         Nature.FINAL,

@@ -39,6 +39,10 @@ public final class EventLoopTokenTraffic {
         if (token == null) {
             return false;
         }
+        if (token.jwt() != null) {
+            // The store has no row to count it in.
+            return limiter.charge(token, bytes, nowNanos);
+        }
         var counted = counts.get(token);
         if (counted == null) {
             counted = new Counts();

@@ -62,6 +62,9 @@ public final class EventLoopState {
 
     /// The same for all event loops.
     public final DirectorConnections directorConnections;
+    /// A shutdown waits for these too.
+    public int exchangesAwaitingJwtCheck;
+
     private final BufferMemoryMonitor memory;
     private final Ticker ticker;
     private final OverloadGuard.EventLoopLag lag;
@@ -132,7 +135,7 @@ public final class EventLoopState {
 
     /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
     public int inFlight() {
-        return http.clients.liveExchanges().size() + sumOverDevices(RelayGroup::inFlight);
+        return http.clients.liveExchanges().size() + exchangesAwaitingJwtCheck + sumOverDevices(RelayGroup::inFlight);
     }
 
     /// Closes the connections of clients as soon as nothing is lost by that.

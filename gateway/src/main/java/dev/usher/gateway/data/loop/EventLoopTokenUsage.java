@@ -29,7 +29,7 @@ public final class EventLoopTokenUsage {
     /// Called when a request was authorised by `token`.
     @SuppressWarnings("ReferenceEquality")
     public void recordUse(Token token) {
-        if (token != lastUsed) {
+        if (token != lastUsed && token.jwt() == null) {
             lastUsed = token;
             if (usedTokens.size() < REMEMBERED_MAX) {
                 usedTokens.add(token);
@@ -39,6 +39,9 @@ public final class EventLoopTokenUsage {
 
     /// Called when an exchange was cut because its token was revoked.
     public void recordCutExchange(Token token) {
+        if (token.jwt() != null) {
+            return;
+        }
         cutExchanges.merge(token.digest(), 1, Integer::sum);
         if (cutExchanges.size() > REMEMBERED_MAX) {
             cutExchanges.remove(cutExchanges.keySet().iterator().next());

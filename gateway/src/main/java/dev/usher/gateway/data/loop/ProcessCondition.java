@@ -3,6 +3,7 @@ package dev.usher.gateway.data.loop;
 import dev.usher.foundation.log.LogThrottle;
 import dev.usher.foundation.time.ThreadCpuClock;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.ArrivalStamps;
 import dev.usher.gateway.data.policy.OverloadGuard;
@@ -11,6 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What all event loops must know of the process: whether memory is short, whether it is overloaded, and whether it
@@ -28,6 +30,7 @@ public final class ProcessCondition {
     public final ArrivalStamps arrivalStamps = new ArrivalStamps(new SecureRandom());
     private final LogThrottle internalErrors;
     private final Ticker ticker;
+    private volatile @Nullable JwtVerifier jwtVerifier;
     private volatile boolean discovering;
     private volatile boolean shuttingDown;
     private volatile long keptUntilNanos;
@@ -56,6 +59,14 @@ public final class ProcessCondition {
 
     public void setDiscovering(boolean waits) {
         discovering = waits;
+    }
+
+    public void setJwtVerifier(JwtVerifier verifier) {
+        jwtVerifier = verifier;
+    }
+
+    public JwtVerifier jwtVerifier() {
+        return Objects.requireNonNull(jwtVerifier, "no verifier of JWTs");
     }
 
     /// @param spread within this time, one connection after the other begins to be closed after its response

@@ -62,7 +62,7 @@ public record TokenUsageCollector(EventLoops loops) implements TokenUsageProvide
 
     private static void count(AuthenticatedExchange exchange, Map<TokenDigest, Integer> counts) {
         var token = exchange.token();
-        if (token != null) {
+        if (token != null && token.jwt() == null) {
             counts.merge(token.digest(), 1, Integer::sum);
         }
     }

@@ -51,11 +51,13 @@ public record DecisionRecord(
     }
 
     private Stage stageOfAuthorisation(RejectionCause cause) {
+        if (cause.isAboutToken()) {
+            return Stage.TOKEN;
+        }
         boolean isRequest = entry.method() != null;
         return switch (cause) {
             case ACL_DENIED -> entry.cluster() != null || isUdp() ? Stage.ALLOW_LIST : Stage.CONNECTION;
-            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED, TOKEN_SCOPE, TOKEN_ATTRIBUTE_MISSING ->
-                Stage.TOKEN;
+
             case NO_ROUTE, UNKNOWN_CLUSTER, CLUSTER_DISABLED, LOOP_DETECTED -> Stage.ROUTE;
             case NOT_READY -> isRequest ? Stage.ROUTE : Stage.CONNECTION;
             case TLS_HANDSHAKE_FAILED, PLAIN_HTTP_ON_TLS, CLIENT_CERTIFICATE_INVALID -> Stage.TLS;

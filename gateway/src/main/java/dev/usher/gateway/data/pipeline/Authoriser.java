@@ -15,6 +15,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ListenerContext;
@@ -23,6 +24,7 @@ import dev.usher.gateway.data.policy.AclStage;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
+import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public final class Authoriser implements RequestAuthoriser {
     private final ProcessCondition condition;
     private final @Nullable AdmittedConnection connection;
     private final boolean isHttp;
+    private @Nullable ConnectionJwts jwts;
 
     /// @param connection null for datagrams and hypothetical exchanges, which have no certificate and no proxy, and
     ///     count against no limit for requests
@@ -90,7 +93,7 @@ public final class Authoriser implements RequestAuthoriser {
         }
         return switch (RouteStage.route(
                 snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
-            case Rejected(var cause, var routed, var _) -> new Rejected<>(cause, routed);
+            case Rejected(var cause, var routed, var _, var _) -> new Rejected<>(cause, routed);
             case Passed(var first) -> {
                 var denied = AclStage.checkClusterAccess(first);
                 if (denied != null) {
@@ -116,17 +119,44 @@ public final class Authoriser implements RequestAuthoriser {
 
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
         return switch (token) {
-            case PresentedToken.Value sent -> {
-                StageResult<AuthenticatedExchange> result;
-                do {
-                    result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
-                } while (result instanceof Rejected(var cause, var _, var _)
-                        && cause == RejectionCause.TOKEN_UNKNOWN
-                        && sent.advance());
-                yield result;
-            }
+            case PresentedToken.Value sent -> authenticateSent(routed, sent, now);
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
         };
+    }
+
+    /// Takes the first value that the cluster knows. A JWT that it does not admit may be meant for the Director.
+    private StageResult<AuthenticatedExchange> authenticateSent(
+            RoutedExchange routed, PresentedToken.Value sent, long now) {
+        StageResult<AuthenticatedExchange> result;
+        Rejected<AuthenticatedExchange> ofJwt = null;
+        do {
+            result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+            if (!(result instanceof Rejected<?> unknown && unknown.cause() == RejectionCause.TOKEN_UNKNOWN)) {
+                return result;
+            }
+            if (!routed.accessCluster().issuers().isEmpty() && ConnectionJwts.looksLikeJwt(sent)) {
+                jwts = jwts == null ? new ConnectionJwts(state) : jwts;
+                result = jwts.authenticate(routed, sent, now);
+                if (!(result instanceof Rejected<AuthenticatedExchange> refused) || jwts.needsCheck(result)) {
+                    return result;
+                }
+                if (ofJwt == null
+                        || ofJwt.cause() == RejectionCause.JWT_ISSUER
+                        || RpcStatus.mayRetry(refused.cause())) {
+                    ofJwt = refused;
+                }
+            }
+        } while (sent.advance());
+        return ofJwt == null ? result : ofJwt;
+    }
+
+    @Override
+    public boolean tryAwaitJwtCheck(Rejected<?> last, Runnable again) {
+        if (jwts == null || !jwts.needsCheck(last)) {
+            return false;
+        }
+        jwts.check(again);
+        return true;
     }
 
     /// The last stage of a request. Only authorised ones count, so that nobody uses up the allowance of an address or
@@ -171,10 +201,16 @@ public final class Authoriser implements RequestAuthoriser {
         }
         var token = previous.token();
         boolean movable = listener.settings().protocol() instanceof TcpListenerSettings tcp && tcp.syslog() != null;
-        return switch (runStages(policy, source, request, presented, movable ? null : before)) {
+        // An exchange in flight cannot wait for the check of a JWT, so it keeps the token that admitted it.
+        var cluster = snapshot.cluster(before.accessCluster().name());
+        boolean keepsToken = token != null
+                && (token.jwt() != null
+                        || (cluster != null && !cluster.issuers().isEmpty()));
+        var shown = keepsToken ? new PresentedToken.Known(token) : presented;
+        return switch (runStages(policy, source, request, shown, movable ? null : before)) {
             case Passed(AuthenticatedExchange(var routed, var newToken)) ->
                 new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
-            case Rejected(var cause, var routed, var _)
+            case Rejected(var cause, var routed, var _, var _)
             when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                     && token != null
                     && routed != null
@@ -184,6 +220,10 @@ public final class Authoriser implements RequestAuthoriser {
                 state.tokenUsage.recordCutExchange(token);
                 yield new Rejected<>(RejectionCause.TOKEN_REVOKED, routed);
             }
+            // Another cluster may admit the same JWT by keys of its own.
+            case Rejected(var cause, var routed, Token jwt, var _)
+            when cause == RejectionCause.TOKEN_REVOKED && jwt != null && jwt.jwt() != null ->
+                new Rejected<>(RejectionCause.ROUTE_CHANGED, routed);
             case Rejected<AuthenticatedExchange> rejected -> rejected;
         };
     }
@@ -206,6 +246,12 @@ public final class Authoriser implements RequestAuthoriser {
     /// Why an exchange in flight must end although the snapshot is the same; null if it may go on.
     @Override
     public @Nullable RejectionCause expiry(AuthenticatedExchange exchange, long nowMillis) {
+        var ofJwt = jwts == null
+                ? null
+                : TokenAuthenticationStage.endOfJwt(exchange, state.clusters.currentSnapshot(), nowMillis);
+        if (ofJwt != null) {
+            return ofJwt;
+        }
         if (TokenAuthenticationStage.expired(exchange, nowMillis)) {
             return RejectionCause.TOKEN_EXPIRED;
         }

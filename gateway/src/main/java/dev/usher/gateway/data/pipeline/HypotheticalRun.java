@@ -9,6 +9,8 @@ import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.exchange.IngestRequests;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
@@ -137,14 +139,24 @@ final class HypotheticalRun {
         var authoriser = new Authoriser(listener, state, null);
         var result = authoriser.authorise(asked.source(), request, PresentedToken.Known.NONE);
         Token token = null;
-        if (result instanceof StageResult.Rejected(var cause, var route, var _)
+        if (result instanceof StageResult.Rejected(var cause, var route, var _, var _)
                 && cause == RejectionCause.TOKEN_MISSING) {
             // A token's name means something only in the cluster that asks for it.
-            token = token(Objects.requireNonNull(route));
+            var sent = asked.token();
+            var ofJwt = sent == null
+                    ? null
+                    : JwtRules.judgeByName(Objects.requireNonNull(route).cluster(), sent.name());
+            if (ofJwt instanceof JwtVerdict.Refused refused) {
+                routed = route;
+                return refuse(refused.cause(), refused.detail());
+            }
+            token = ofJwt instanceof JwtVerdict.Admitted(var admitted)
+                    ? admitted
+                    : token(Objects.requireNonNull(route));
             result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         }
         return switch (result) {
-            case StageResult.Rejected(var cause, var rejectedRoute, var _) -> {
+            case StageResult.Rejected(var cause, var rejectedRoute, var _, var _) -> {
                 routed = rejectedRoute;
                 yield refuse(cause, problem(cause, token, authoriser));
             }

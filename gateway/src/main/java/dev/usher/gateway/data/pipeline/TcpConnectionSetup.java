@@ -59,6 +59,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private @Nullable TokenPreambleReader preamble;
     private Timers.@Nullable ScheduledTask timeout;
     private boolean awaitsTls;
+    private boolean awaitsJwtCheck;
     private boolean done;
 
     /// Whether a proxy speaks for itself and has sent no data yet, as in its health checks.
@@ -135,7 +136,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
             return;
         }
         mayBeCheck = false;
-        if (result instanceof StageResult.Rejected(var cause, var routed, var _)
+        if (result instanceof StageResult.Rejected(var cause, var routed, var _, var _)
                 && cause == RejectionCause.TOKEN_MISSING) {
             awaitToken(Objects.requireNonNull(routed));
         } else {
@@ -146,7 +147,8 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private void acceptOrReject(StageResult<AuthenticatedExchange> result) {
         switch (result) {
             case StageResult.Passed(var authenticated) -> accept(authenticated);
-            case StageResult.Rejected<AuthenticatedExchange> rejected -> reject(rejected, detail(rejected.cause()));
+            case StageResult.Rejected<AuthenticatedExchange> rejected ->
+                reject(rejected, rejected.detail() == null ? detail(rejected.cause()) : rejected.detail());
         }
     }
 
@@ -189,14 +191,33 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void readToken() {
-        while (preamble != null && !done && !unread.isEmpty()) {
+        while (preamble != null && !done && !awaitsJwtCheck && !unread.isEmpty()) {
             switch (preamble.read(unread.getFirst())) {
                 case null -> unread.removeFirst().release();
                 case TokenPreambleReader.Invalid(var cause, var problem) -> reject(cause, problem);
                 // All stages run again, as the configuration may have changed while the token was on its way.
-                case TokenPreambleReader.Credential token ->
-                    acceptOrReject(authoriser.authorise(admitted.client(), serverName, token));
+                case TokenPreambleReader.Credential token -> authoriseWith(token);
             }
+        }
+    }
+
+    private void authoriseWith(TokenPreambleReader.Credential token) {
+        var result = authoriser.authorise(admitted.client(), serverName, token);
+        awaitsJwtCheck = result instanceof StageResult.Rejected<?> rejected
+                && authoriser.tryAwaitJwtCheck(rejected, () -> afterJwtCheck(token));
+        connection.setReading(!awaitsJwtCheck);
+        if (!awaitsJwtCheck) {
+            acceptOrReject(result);
+        }
+    }
+
+    private void afterJwtCheck(TokenPreambleReader.Credential token) {
+        try {
+            if (!done) {
+                authoriseWith(token);
+            }
+        } catch (RuntimeException | OutOfMemoryError error) {
+            connection.fail(error);
         }
     }
 
@@ -206,9 +227,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
         var client = new TcpExchange.Client(admitted, connection, addresses, identity, awaitsConnectResponse());
         new TcpExchange(state, exchanges, authoriser, client, authenticated).start();
-        while (!unread.isEmpty()) {
-            connection.deliver(unread.removeFirst());
-        }
+        connection.replay(unread);
     }
 
     private boolean awaitsConnectResponse() {
@@ -218,6 +237,9 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     /// A connection that ends without a byte, as a port check does, is not logged.
     @Override
     public void onInputEnd() {
+        if (awaitsJwtCheck) {
+            return;
+        }
         if (preamble != null) {
             reject(RejectionCause.TOKEN_MISSING, "the connection ended before the token");
         } else {

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
@@ -36,7 +37,6 @@ import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -170,7 +170,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             var serverName = client.identity().serverName();
             switch (authoriser.authoriseAgain(authenticated, source(), serverName, token)) {
                 case StageResult.Passed(var next) -> onAuthorisedAgain(next);
-                case StageResult.Rejected(var cause, var _, var _) -> refuse(cause, authoriser.detail(cause));
+                case StageResult.Rejected(var cause, var _, var _, var _) -> refuse(cause, authoriser.detail(cause));
             }
         }
         if (!ended) {
@@ -215,6 +215,10 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
         } else if (listener.isPastDeadline(nowNanos)) {
             relay.abort(RejectionCause.LISTENER_CHANGED);
         } else {
+            var token = token();
+            if (token != null && token.jwt() != null && nowMillis >= JwtRules.windDownMillis(token)) {
+                relay.beforeJwtLapses();
+            }
             relay.runPeriodicTasks(nowNanos);
             if (!ended && listener.isClosed()) {
                 relay.finish(RejectionCause.LISTENER_CHANGED);

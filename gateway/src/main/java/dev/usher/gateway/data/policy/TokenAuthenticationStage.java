@@ -2,16 +2,21 @@ package dev.usher.gateway.data.policy;
 
 import dev.usher.foundation.crypto.Sha256;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Token;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Authenticates a request by the SHA-256 of its credential, computed from the received bytes: no string of
@@ -50,8 +55,21 @@ public final class TokenAuthenticationStage {
     /// @param token null if the connection has none
     public static StageResult<AuthenticatedExchange> authenticateAgain(
             RoutedExchange routed, @Nullable Token token, long nowMillis) {
+        if (token != null && token.jwt() != null && tokenRequired(routed)) {
+            return switch (judgeInFlight(routed.accessCluster(), token, nowMillis)) {
+                case JwtVerdict.Admitted(var still) -> result(routed, still, null);
+                case JwtVerdict.Refused(var cause, var detail) ->
+                    new StageResult.Rejected<>(cause, routed, token, detail);
+            };
+        }
         var current = token != null && tokenRequired(routed) ? findByDigest(routed, token.digest()) : token;
         return result(routed, current, checkToken(routed, current, token != null, nowMillis));
+    }
+
+    private static JwtVerdict judgeInFlight(Cluster cluster, Token jwt, long nowMillis) {
+        return nowMillis >= jwt.expiresAtMillis()
+                ? new JwtVerdict.Refused(RejectionCause.JWT_LAPSED, "the JWT has expired")
+                : JwtRules.judgeAgain(cluster, jwt);
     }
 
     /// The cluster's token for a credential, even a revoked one; null if it is absent, unknown or not required.
@@ -106,6 +124,18 @@ public final class TokenAuthenticationStage {
     public static boolean expired(AuthenticatedExchange exchange, long nowMillis) {
         var token = exchange.token();
         return token != null && nowMillis >= token.expiresAtMillis() && tokenRequired(exchange.routed());
+    }
+
+    /// Why the JWT of an exchange in flight no longer counts; null if it does, or if the exchange needs none.
+    public static @Nullable RejectionCause endOfJwt(
+            AuthenticatedExchange exchange, ConfigurationSnapshot current, long nowMillis) {
+        var token = exchange.token();
+        if (token == null || token.jwt() == null || !tokenRequired(exchange.routed())) {
+            return null;
+        }
+        var before = exchange.routed().accessCluster();
+        var cluster = Objects.requireNonNullElse(current.cluster(before.name()), before);
+        return judgeInFlight(cluster, token, nowMillis) instanceof JwtVerdict.Refused(var cause, var _) ? cause : null;
     }
 
     private static boolean tokenRequired(RoutedExchange routed) {

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
@@ -124,6 +125,11 @@ public final class DataPlane {
     /// While the start waits for DNS, a pool without Directors does not turn to its fallback.
     public void setDiscovering(boolean waits) {
         condition.setDiscovering(waits);
+    }
+
+    /// Must be called before a snapshot has an issuer.
+    public void verifyJwtsWith(JwtVerifier verifier) {
+        condition.setJwtVerifier(verifier);
     }
 
     public boolean isSheddingLoad() {

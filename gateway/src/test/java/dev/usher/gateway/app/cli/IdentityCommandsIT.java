@@ -32,6 +32,39 @@ class IdentityCommandsIT extends CommandFixture {
     }
 
     @Test
+    void issuersAreStoredAndCannotNameAFile() {
+        var manifest = "clusters: [{name: made, access: {tokens: {enabled: true, issuers: [%s]}}}]";
+        var issuer =
+                "{name: p, issuer: 'https://a.test', audience: u, subjects: [a], attributes: {t: {claim: /a}, r: eu}}";
+
+        run("apply -f -", manifest.formatted(issuer)).ok();
+        assertThat(run("diff -f -", manifest.formatted(issuer)).ok()).isEmpty();
+        assertThat(run("diff -f -", run("export").ok()).ok()).isEmpty();
+        assertThat(run("export").ok()).contains("claim: \"/a\"");
+        assertThat(run("describe cluster made").ok() + run("get activity").ok()).contains("https://a.test");
+        Map.of(
+                        "subjects: [a], keys_file: /k",
+                        "cannot name a file",
+                        "subjects: [a], credential_file: /k",
+                        "cannot name a file",
+                        "subjects: [a], ca: '$${file:/k}'",
+                        "ca: ",
+                        "subjects: [a], keys_url: 'http://a.test'",
+                        "only on loopback",
+                        "subjects: []",
+                        "subjects: missing")
+                .forEach((keys, problem) -> assertThat(
+                                run("apply -f -", manifest.formatted(issuer.replace("subjects: [a]", keys)))
+                                        .failed(78))
+                        .contains(problem));
+
+        run("apply -f -", manifest.formatted(issuer.replace(", r: eu", ""))).ok();
+        assertThat(run("export").ok()).doesNotContain("r: eu");
+        run("apply -f -", manifest.formatted("")).ok();
+        assertThat(run("export").ok()).doesNotContain("a.test");
+    }
+
+    @Test
     void secretsSurviveRoundTripsAndAreNeverShown() {
         var manifest =
                 CLUSTER.formatted("A: 'x ${env:KEY}', Authorization: hunter2, B: plain, C: {token_attribute: t}");

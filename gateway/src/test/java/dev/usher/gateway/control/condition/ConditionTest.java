@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConditionTest {
     private static final long NOW = 1_800_000_000_000L;
-    private static final CredentialExpiry NEVER = new CredentialExpiry(List.of(), false, null);
+    private static final CredentialExpiry NEVER = new CredentialExpiry(List.of(), false, false, null);
 
     /// Since 1: the sidecar's time; 2: the health checks'; 3: the step's.
     @ParameterizedTest
@@ -127,7 +127,7 @@ class ConditionTest {
     })
     void ofAClusterByItsCredentials(long certificateDays, boolean required, long tokenDays, String expected) {
         var token = new CredentialExpiry.ValidToken(new TokenName("agents"), NOW + tokenDays * 86_400_000);
-        var expiry = new CredentialExpiry(List.of(validity(365, certificateDays)), required, token);
+        var expiry = new CredentialExpiry(List.of(validity(365, certificateDays)), required, false, token);
 
         assertThat(text(cluster("up", ClusterConditionRules.Quorum.REACHED, null, expiry)))
                 .isEqualTo(expected);
@@ -151,7 +151,7 @@ class ConditionTest {
                 "up",
                 ClusterConditionRules.Quorum.REACHED,
                 null,
-                new CredentialExpiry(List.of(certificates), false, null));
+                new CredentialExpiry(List.of(certificates), false, false, null));
     }
 
     private static ValidityPeriod validity(long days, long daysLeft) {

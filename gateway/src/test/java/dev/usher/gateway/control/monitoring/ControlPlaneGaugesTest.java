@@ -256,7 +256,8 @@ class ControlPlaneGaugesTest {
 
     private static Cluster cluster(List<Token> tokens) {
         var sample = SampleClusters.cluster(BalancingPolicy.LEAST_REQUESTS, List.of());
-        return new Cluster(WEST, true, List.of(), null, true, TokenDigestIndex.of(tokens), sample.policies(), Map.of());
+        return new Cluster(
+                WEST, true, List.of(), null, true, TokenDigestIndex.of(tokens), List.of(), sample.policies(), Map.of());
     }
 
     private static ListenerDevices account(int number, boolean silent) {

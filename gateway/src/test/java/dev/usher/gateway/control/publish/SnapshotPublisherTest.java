@@ -228,6 +228,7 @@ class SnapshotPublisherTest {
                 sources(),
                 true,
                 TokenDigestIndex.of(List.of(token)),
+                List.of(),
                 SampleSettings.policies(BalancingPolicy.LEAST_REQUESTS, health, RetrySettings.DEFAULT),
                 Map.of());
         return new ConfigurationSnapshot(0, Map.of(LISTENER, listener), Map.of(CLUSTER, cluster), true);

@@ -13,6 +13,7 @@ import dev.usher.gateway.testkit.SampleExchanges;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
@@ -414,6 +415,7 @@ class DirectorSelectionIT {
                 SampleExchanges.sources(sources),
                 cluster.tokensRequired(),
                 cluster.tokens(),
+                List.of(),
                 cluster.policies(),
                 Map.of());
     }
@@ -426,6 +428,7 @@ class DirectorSelectionIT {
                 like.allowList(),
                 like.tokensRequired(),
                 like.tokens(),
+                List.of(),
                 like.policies(),
                 Map.of());
     }

@@ -331,6 +331,7 @@ class LongLivedStreamsIT {
                 allowList,
                 cluster.tokensRequired(),
                 tokens,
+                List.of(),
                 cluster.policies(),
                 Map.of());
     }

@@ -254,6 +254,7 @@ class ReauthorisationIT {
                 cluster.allowList(),
                 tokensRequired,
                 tokens,
+                List.of(),
                 cluster.policies(),
                 Map.of());
     }

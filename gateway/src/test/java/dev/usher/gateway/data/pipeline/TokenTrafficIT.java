@@ -155,6 +155,7 @@ class TokenTrafficIT {
                 cluster.allowList(),
                 cluster.tokensRequired(),
                 TokenDigestIndex.of(tokens),
+                List.of(),
                 cluster.policies(),
                 Map.of());
     }

@@ -115,7 +115,16 @@ class CopyIT {
                 var clusters = new HashMap<>(before.clusters());
                 clusters.put(
                         TRIAL,
-                        new Cluster(TRIAL, true, List.of(c), null, false, first.tokens(), first.policies(), Map.of()));
+                        new Cluster(
+                                TRIAL,
+                                true,
+                                List.of(c),
+                                null,
+                                false,
+                                first.tokens(),
+                                List.of(),
+                                first.policies(),
+                                Map.of()));
                 return new ConfigurationSnapshot(0, before.listeners(), clusters);
             });
             gateway.setHealth("c", DirectorHealth.UP);
@@ -403,6 +412,7 @@ class CopyIT {
                     null,
                     false,
                     TokenDigestIndex.of(List.of()),
+                    List.of(),
                     first.policies(),
                     Map.of(new ServiceName("http"), withSecret("X-Trial")));
             return new ConfigurationSnapshot(0, before.listeners(), Map.of(first.name(), first, TRIAL, trial));

@@ -351,6 +351,7 @@ class RoutingIT {
                     null,
                     false,
                     TokenDigestIndex.of(List.of()),
+                    List.of(),
                     first.policies(),
                     servicesOfB);
             return new ConfigurationSnapshot(0, before.listeners(), Map.of(first.name(), first, STANDBY, standby));

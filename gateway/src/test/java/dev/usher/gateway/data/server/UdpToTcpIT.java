@@ -428,8 +428,8 @@ class UdpToTcpIT {
         var directors = List.of(new Director(name, settings, Director.Eligibility.ELIGIBLE, 0, false));
         gateway.publish(before -> {
             var first = before.clusters().values().iterator().next();
-            var other =
-                    new Cluster(name, true, directors, null, false, first.tokens(), first.policies(), first.services());
+            var other = new Cluster(
+                    name, true, directors, null, false, first.tokens(), List.of(), first.policies(), first.services());
             return new ConfigurationSnapshot(0, before.listeners(), Map.of(first.name(), first, name, other));
         });
         gateway.setHealth("b", DirectorHealth.UP);

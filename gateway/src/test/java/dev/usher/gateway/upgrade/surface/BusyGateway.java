@@ -69,7 +69,9 @@ final class BusyGateway implements AutoCloseable {
                   - {name: west-2, address: 127.0.0.1, port: %6$d, services: {http: %3$d, syslog: %4$d}}
                   - {name: west-3, address: 127.0.0.1, port: %7$d, services: {http: %3$d, syslog: %4$d}}
               - {name: samplers, directors: ["127.0.0.1:%3$d"], balancing: {policy: consistent_hash, hash_on: trace_id}}
-              - {name: wide, discover: {dns: localhost, services: {http: %3$d}}}
+              - name: wide
+                discover: {dns: localhost, services: {http: %3$d}}
+                access: {tokens: {issuers: [{name: i, issuer: "http://127.0.0.1:%3$d", audience: a, subjects: [s]}]}}
             """;
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();

@@ -131,6 +131,13 @@ public final class ClusterRules {
                     Code.SOURCES_WITHOUT_EFFECT,
                     "access.restriction.sources: no effect while enabled is false: all addresses are allowed");
         }
+        var tokens = settings.access().tokens();
+        if (!tokens.enabled() && !tokens.issuers().isEmpty()) {
+            violations.addWarning(
+                    "access.tokens.enabled",
+                    Code.DOUBTFUL_POLICY,
+                    "access.tokens.enabled: false, so requests need no JWT unless their listener requires a token");
+        }
         DoubtfulPolicies.findAll(
                 settings, (path, problem) -> violations.addWarning(path, Code.DOUBTFUL_POLICY, path + ": " + problem));
         var coordination = settings.coordination();

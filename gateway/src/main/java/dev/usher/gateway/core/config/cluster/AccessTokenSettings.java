@@ -38,7 +38,7 @@ public record AccessTokenSettings(
 
     private static final String EXPIRES_EXPECTED = "a date and time such as 2027-02-22T00:00:00Z, or unlimited";
 
-    public static final Key<TokenName> NAME = Keys.value("name", NameSyntax.EXPECTED, TokenName::new)
+    public static final Key<TokenName> NAME = Keys.value("name", NameSyntax.EXPECTED, TokenName::parse)
             .doc("The name of the token in logs and metrics. It must be unique in the cluster.");
 
     public static final Key<List<IpRange>> SOURCES = IpRangeListReader.key("sources")

@@ -52,7 +52,11 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     ///
     /// @param enabled whether requests need one
     /// @param revoked the names of tokens that the store has revoked; they are not in `list`
-    public record Tokens(boolean enabled, List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
+    public record Tokens(
+            boolean enabled,
+            List<AccessTokenSettings> list,
+            List<IssuerSettings> issuers,
+            Map<TokenDigest, TokenName> revoked) {
 
         private static final Section<Tokens> KEYS = Section.of(
                         Tokens.class,
@@ -60,20 +64,27 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
                                 .doc("Whether clients need an access token. A listener's `token` can override this."),
                         Keys.list("list", AccessTokenSettings.KEYS)
                                 .doc("The tokens that the cluster accepts. `usher token new` generates a token with"
-                                        + " its entry."))
+                                        + " its entry."),
+                        IssuerSettings.IN_FILE)
                 .fixed("revoked", Map.of());
 
         public Tokens {
             list = List.copyOf(list);
+            issuers = List.copyOf(issuers);
             revoked = Map.copyOf(revoked);
         }
 
         public Tokens(boolean enabled, List<AccessTokenSettings> list) {
-            this(enabled, list, Map.of());
+            this(enabled, list, List.of(), Map.of());
+        }
+
+        /// Whether it has neither a token nor an issuer.
+        public boolean isEmpty() {
+            return list.isEmpty() && issuers.isEmpty();
         }
 
         private void warn(Values values) {
-            if (enabled && list.isEmpty()) {
+            if (enabled && isEmpty()) {
                 values.warning("enabled", "true without a list: every request is rejected");
             }
         }
@@ -82,13 +93,14 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     static final Section<ClusterAccessSettings> KEYS = keys(Tokens.KEYS.check(Tokens::warn));
 
     /// In the API, tokens have operations of their own.
-    static final Section<ClusterAccessSettings> API_KEYS = keys(Tokens.KEYS.without("list"));
+    static final Section<ClusterAccessSettings> API_KEYS =
+            keys(Tokens.KEYS.without("list").with(IssuerSettings.IN_API));
 
     public static final ClusterAccessSettings OPEN = KEYS.defaults();
 
     /// The same restriction with other tokens.
     public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
-        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, revoked));
+        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
     }
 
     private static Section<ClusterAccessSettings> keys(Section<Tokens> tokens) {

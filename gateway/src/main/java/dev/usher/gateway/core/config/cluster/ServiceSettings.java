@@ -188,7 +188,7 @@ public record ServiceSettings(
         }
     }
 
-    private static @Nullable String readAuthorities(Values values, String key) {
+    static @Nullable String readAuthorities(Values values, String key) {
         var text = values.source().optionalPem(key);
         try {
             return text == null ? null : Pem.format(Pem.parse(text.reveal()));

@@ -13,22 +13,32 @@ public final class TokenAttributes {
     public static final int LEVEL = 4;
 
     private static final int COUNT_MAX = 16;
-    private static final String VALUE_EXPECTED = "1 to 256 printable ASCII characters, on one line";
+    public static final String VALUE_EXPECTED = "1 to 256 printable ASCII characters, on one line";
     private static final Pattern VALUE = Pattern.compile("[ -~]{1,256}");
 
-    public static final Key<Map<String, String>> KEY = Keys.map(
-                    "attributes",
-                    NameSyntax::parse,
-                    "not an attribute name (expected: " + NameSyntax.EXPECTED + ")",
-                    Keys.freeText("", VALUE_EXPECTED, TokenAttributes::parseValue)
-                            .required())
-            .orElse(Map.of())
-            .check(TokenAttributes::checkCount)
-            .removable()
+    public static final Key<Map<String, String>> KEY = key(Keys.freeText(
+                            "", VALUE_EXPECTED, TokenAttributes::parseValue)
+                    .required())
             .doc("Up to " + COUNT_MAX + " named texts, such as `tenant: acme`, which a service's `headers` can send to"
                     + " Directors. They are not secret.");
 
     private TokenAttributes() {}
+
+    static <V> Key<Map<String, V>> key(Key<V> entry) {
+        return Keys.map(
+                        "attributes",
+                        NameSyntax::parse,
+                        "not an attribute name (expected: " + NameSyntax.EXPECTED + ")",
+                        entry)
+                .orElse(Map.of())
+                .check(TokenAttributes::checkCount)
+                .removable();
+    }
+
+    /// A Director would drop spaces at the ends of a header's value, and so take one tenant for another.
+    public static boolean isExactValue(String text) {
+        return VALUE.matcher(text).matches() && text.equals(text.strip());
+    }
 
     /// @throws IllegalArgumentException if `text` cannot be the value of an attribute
     public static String parseValue(String text) {
@@ -38,7 +48,7 @@ public final class TokenAttributes {
         return text;
     }
 
-    private static void checkCount(Map<String, String> attributes, Values values) {
+    private static void checkCount(Map<String, ?> attributes, Values values) {
         if (attributes.size() > COUNT_MAX) {
             values.mistake("attributes", attributes.size() + " attributes (expected: at most " + COUNT_MAX + ")");
         }

@@ -39,7 +39,7 @@ public record ApiTokenSettings(TokenName name, String email, TokenDigest digest,
 
     static final Section<ApiTokenSettings> KEYS = Section.of(
             ApiTokenSettings.class,
-            value("name", NameSyntax.EXPECTED, TokenName::new)
+            value("name", NameSyntax.EXPECTED, TokenName::parse)
                     .required()
                     .check(unique("name"))
                     .doc("The name of the API token, unique in this list."),

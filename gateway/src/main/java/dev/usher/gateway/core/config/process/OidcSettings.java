@@ -7,6 +7,7 @@ import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.net.SecureUrls;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -89,16 +90,6 @@ public record OidcSettings(
         groups = List.copyOf(groups);
     }
 
-    /// Whether secrets may be sent to this URL.
-    public static boolean isSecure(URI url) {
-        var host = url.getHost();
-        if (host == null || url.getUserInfo() != null || url.getPort() > 0xffff) {
-            return false;
-        }
-        return "https".equalsIgnoreCase(url.getScheme())
-                || ("http".equalsIgnoreCase(url.getScheme()) && host.matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]"));
-    }
-
     private static Key<String> nonBlank(String name) {
         return Keys.value(name, "a text that is not empty", text -> require(!text.isBlank(), text));
     }
@@ -114,7 +105,7 @@ public record OidcSettings(
 
     private static URI parseUrl(String text) {
         var url = URI.create(text);
-        return require(isSecure(url) && url.getQuery() == null && url.getFragment() == null, url);
+        return require(SecureUrls.isSecure(url) && url.getQuery() == null && url.getFragment() == null, url);
     }
 
     private static String parseScope(String text) {

@@ -403,6 +403,11 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     }
 
     @Override
+    public void beforeJwtLapses() {
+        askDeviceToClose(RejectionCause.JWT_LAPSED, null);
+    }
+
+    @Override
     public void abort(RejectionCause reason) {
         if (input != Input.CLOSED) {
             stopReading(false);

@@ -16,6 +16,7 @@ import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// One end of a relayed TCP connection, with or without TLS: the last handler of its channel. It turns Netty's events
@@ -198,6 +199,22 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         deliver((ByteBuf) message);
+    }
+
+    /// Passes on what an earlier listener has kept, and then the end of the input if that has come too.
+    public void replay(Queue<ByteBuf> kept) {
+        boolean ended = inputEnded;
+        boolean any = !kept.isEmpty();
+        inputEnded = false;
+        while (!kept.isEmpty()) {
+            deliver(kept.remove());
+        }
+        if (any && !closed) {
+            listener.onReadComplete();
+        }
+        if (ended) {
+            onInputEnd();
+        }
     }
 
     /// Passes `data` to the listener as if it had just been read.

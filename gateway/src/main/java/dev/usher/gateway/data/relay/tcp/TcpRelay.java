@@ -29,6 +29,13 @@ public interface TcpRelay extends TcpPeer.Listener {
     /// Ends as soon as that loses nothing, as the gateway shuts down or the listener is gone.
     void finish(RejectionCause cause);
 
+    /// Asks the Device to connect again while its JWT still counts, as [#refuse] would lose what is on its way.
+    default void beforeJwtLapses() {
+        if (canReconnect(Duration.ZERO)) {
+            askToReconnect();
+        }
+    }
+
     /// Ends at once.
     void abort(RejectionCause cause);
 

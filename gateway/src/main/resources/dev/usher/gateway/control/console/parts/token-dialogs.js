@@ -132,7 +132,7 @@ const changes = (form, token) => ({
  * @param {Form} form
  * @param {string} pointer
  */
-const lines = (form, pointer) =>
+export const lines = (form, pointer) =>
   String(form.get(pointer) ?? '')
     .split('\n')
     .map((line) => line.trim())

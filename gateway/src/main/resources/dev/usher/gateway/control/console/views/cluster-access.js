@@ -15,6 +15,7 @@ import {
 } from '../parts/cluster-fields.js';
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
+import { issuerSection } from '../parts/issuers.js';
 import { askForToken, askToEditToken, askToImport, askToRotate, attributeTexts } from '../parts/token-dialogs.js';
 import { newTokenNotice } from '../ui/copy.js';
 import { button, muted, notice, setting, status, table } from '../ui/elements.js';
@@ -62,9 +63,9 @@ export function clusterAccess(name) {
       tokens && !form.readOnly
         ? [button('Create token', () => askForToken(path, created)), button('Import…', () => askToImport(name), 'quiet')]
         : nothing;
-    const { enabled } = cluster.access.tokens;
+    const { enabled, issuers } = cluster.access.tokens;
     const toggle = editButton(form, enabled ? 'Turn off…' : 'Turn on…', '/access/tokens/enabled', !enabled, 'quiet');
-    const locksOut = form.get('/access/tokens/enabled') && hasNoValidToken(tokens);
+    const locksOut = form.get('/access/tokens/enabled') && !issuers.length && hasNoValidToken(tokens);
     const warning = locksOut ? notice('warn', 'Without a valid token, every request is refused.') : nothing;
     return form.opened
       ? [restrictionSection(form), tokensSection(form, [warning, tokenList(tokens)], create)]
@@ -76,6 +77,7 @@ export function clusterAccess(name) {
             tokenList(tokens),
             html`<div class="row">${create}${toggle}</div>`,
           ),
+          issuerSection(cluster, form.readOnly),
         ];
   };
   return {

@@ -437,7 +437,8 @@ class SpoolRelayIT {
                 false);
         gateway.publish(before -> {
             var first = Objects.requireNonNull(before.cluster(SampleClusters.EU_WEST));
-            var standby = new Cluster(name, true, List.of(b), null, false, first.tokens(), first.policies(), Map.of());
+            var standby = new Cluster(
+                    name, true, List.of(b), null, false, first.tokens(), List.of(), first.policies(), Map.of());
             return new ConfigurationSnapshot(0, before.listeners(), Map.of(first.name(), first, name, standby));
         });
         gateway.setHealth("b", DirectorHealth.DOWN);

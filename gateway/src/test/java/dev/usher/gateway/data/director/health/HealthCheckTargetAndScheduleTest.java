@@ -72,6 +72,7 @@ class HealthCheckTargetAndScheduleTest {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
+                List.of(),
                 SampleSettings.policies(
                         BalancingSettings.DEFAULT, RebalanceSettings.DEFAULT, health, RetrySettings.DEFAULT),
                 Map.of(new ServiceName(service), new Cluster.Service(Protocol.AUTO, tls)));

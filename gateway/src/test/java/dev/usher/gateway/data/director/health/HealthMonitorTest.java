@@ -275,6 +275,7 @@ class HealthMonitorTest {
                         null,
                         false,
                         cluster.tokens(),
+                        List.of(),
                         cluster.policies(),
                         Map.of(service, new Cluster.Service(ServiceSettings.Protocol.AUTO, tls)))));
     }

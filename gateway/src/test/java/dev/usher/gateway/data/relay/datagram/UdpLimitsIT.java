@@ -11,6 +11,7 @@ import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.SampleExchanges;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ class UdpLimitsIT extends UdpFixture {
                 SampleExchanges.sources(source),
                 false,
                 cluster.tokens(),
+                List.of(),
                 cluster.policies(),
                 cluster.services());
     }

@@ -173,10 +173,10 @@ public record ExplainApiHandler(Vertx vertx, InventoryReader reader, AdminApiDep
         if (text == null) {
             return null;
         }
-        if (TokenValue.wellFormed(text)) {
+        if (TokenValue.wellFormed(text) || TokenValue.JWT.matcher(text).find()) {
             throw ProblemException.badQuery(TOKEN, "(not shown)", "the id or name of a token, never its value");
         }
-        var name = new TokenName(name(request, TOKEN));
+        var name = new TokenName(TokenName.isOfJwt(text) ? text : name(request, TOKEN));
         var view = reader.readAvailable();
         var declared = view.context().declared().clusters().stream()
                 .flatMap(cluster -> cluster.access().tokens().list().stream())

@@ -4,6 +4,8 @@ import dev.usher.gateway.control.api.operation.ApiRequest;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpAllowList;
@@ -84,6 +86,12 @@ record TapQuery(ApiRequest request, InventoryReader reader, ConfigurationSnapsho
         var text = request.query("token");
         if (text == null) {
             return null;
+        }
+        if (TokenName.isOfJwt(text)
+                && snapshot.clusters().values().stream()
+                        .anyMatch(each ->
+                                JwtRules.judgeByName(each, new TokenName(text)) instanceof JwtVerdict.Admitted)) {
+            return new TokenName(text);
         }
         var view = reader.readAvailable();
         var declared = view.context().declared().clusters().stream()

@@ -89,6 +89,10 @@ final class HeldBody {
         }
     }
 
+    void showTo(BodyObserver observer) {
+        pieces.forEach(piece -> observer.onBytes(piece, piece.readableBytes()));
+    }
+
     void release() {
         pieces.forEach(ByteBuf::release);
         pieces.clear();

@@ -27,6 +27,7 @@ public final class HttpExchange extends RelayedExchange {
 
     /// An exchange passes through these in order, but may end at any time.
     private enum State {
+        /// It lasts only while a new JWT is checked. The body is held meanwhile.
         AUTHORISING,
         /// The body is held until a Director is connected. A retry returns here.
         CONNECTING,
@@ -61,7 +62,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     @Override
-    protected boolean hasEnded() {
+    public boolean hasEnded() {
         return state == State.ENDED;
     }
 
@@ -92,41 +93,47 @@ public final class HttpExchange extends RelayedExchange {
             return;
         }
         bodyBytesHere = bodyBytes;
+        authorise();
+    }
+
+    private void authorise() {
         switch (unlessLooping(judge(false))) {
             case StageResult.Rejected<AuthenticatedExchange> rejected -> {
                 summary.rejected = rejected;
-                reject(rejected.cause());
-            }
-            case StageResult.Passed<AuthenticatedExchange>(var result) -> {
-                state = State.CONNECTING;
-                summary.authenticated = result;
-                summary.authorisedNanos = now();
-                if (stages().dispatcher().hasFallback(this)) {
-                    outcome = new OutcomeReporter(
-                            summary, (found, reason) -> stages().dispatcher().onOutcome(this, found, reason));
+                if (!stages().authoriser().tryAwaitJwtCheck(rejected, this::afterJwtCheck)) {
+                    reject(rejected.cause(), rejected.detail() == null ? summary.detail : rejected.detail());
                 }
-                if (!context.settings().http().forwardsCredentials()) {
-                    context.loop()
-                            .credential
-                            .hideFromDirector(
-                                    request.head(),
-                                    result.token() != null || result.routed().tokenWaived());
-                }
-                client.onAuthorised();
-                stages().dispatcher().connectUpstream(this);
             }
+            case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorised(result);
         }
     }
 
-    /// A loop comes before other causes: on its way the request has lost its token and its source address.
-    private StageResult<AuthenticatedExchange> unlessLooping(StageResult<AuthenticatedExchange> result) {
-        var routed = switch (result) {
-            case StageResult.Rejected<AuthenticatedExchange>(var _, var known, var _) -> known;
-            case StageResult.Passed<AuthenticatedExchange>(var passed) -> passed.routed();
-        };
-        return routed != null && stages().connection().loopMarks().hasLooped(request.head(), routed.route())
-                ? new StageResult.Rejected<>(RejectionCause.LOOP_DETECTED, routed)
-                : result;
+    private void afterJwtCheck() {
+        try {
+            if (!hasEnded()) {
+                context.loop().readClock();
+                authorise();
+            }
+        } catch (RuntimeException | OutOfMemoryError error) {
+            onInternalError(error);
+        }
+    }
+
+    private void onAuthorised(AuthenticatedExchange result) {
+        summary.rejected = null;
+        state = State.CONNECTING;
+        summary.authenticated = result;
+        summary.authorisedNanos = now();
+        if (stages().dispatcher().hasFallback(this)) {
+            outcome = new OutcomeReporter(
+                    summary, (found, reason) -> stages().dispatcher().onOutcome(this, found, reason));
+        }
+        if (!context.settings().http().forwardsCredentials()) {
+            boolean used = result.token() != null || result.routed().tokenWaived();
+            context.loop().credential.hideFromDirector(request.head(), used);
+        }
+        client.onAuthorised();
+        stages().dispatcher().connectUpstream(this);
     }
 
     /// The stream to the Director, if nothing else keeps or observes the rest of the body.
@@ -135,7 +142,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     public void observeBody(BodyObserver observer) {
-        request.observer = observer;
+        request.observe(observer);
     }
 
     /// Starts a copy or a part of an authorised request, in place of [#start].
@@ -205,7 +212,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     public boolean waitsForConnection() {
-        return state == State.CONNECTING;
+        return state == State.CONNECTING || state == State.AUTHORISING;
     }
 
     /// Whether `response` has no body, whatever its fields say.

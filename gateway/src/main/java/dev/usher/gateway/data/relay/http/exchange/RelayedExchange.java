@@ -231,7 +231,8 @@ public abstract class RelayedExchange {
         var result = again
                 ? authoriser.authoriseAgain(authenticated(), source, request.head(), credential)
                 : authoriser.authorise(source, request.head(), credential);
-        if (result instanceof StageResult.Rejected<?>(var cause, var _, var _) && cause == RejectionCause.BAD_REQUEST) {
+        if (result instanceof StageResult.Rejected<?>(var cause, var _, var _, var _)
+                && cause == RejectionCause.BAD_REQUEST) {
             // The stages have no other rule with this cause.
             summary.detail = RequestRule.PARENT_SEGMENT.text;
         }
@@ -240,6 +241,17 @@ public abstract class RelayedExchange {
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST, passed.routed());
         }
         return result;
+    }
+
+    /// A loop comes before other causes: on its way the request has lost its token and its source address.
+    StageResult<AuthenticatedExchange> unlessLooping(StageResult<AuthenticatedExchange> result) {
+        var routed = switch (result) {
+            case StageResult.Rejected<AuthenticatedExchange>(var _, var known, var _, var _) -> known;
+            case StageResult.Passed<AuthenticatedExchange>(var passed) -> passed.routed();
+        };
+        return routed != null && stages().connection().loopMarks().hasLooped(request.head(), routed.route())
+                ? new StageResult.Rejected<>(RejectionCause.LOOP_DETECTED, routed)
+                : result;
     }
 
     boolean isAmbiguousAt(AuthenticatedExchange service) {
@@ -253,7 +265,7 @@ public abstract class RelayedExchange {
             return;
         }
         switch (judge(true)) {
-            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _, var _) -> cut(cause);
+            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _, var _, var _) -> cut(cause);
             case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorisedAgain(result);
         }
     }
@@ -351,7 +363,9 @@ public abstract class RelayedExchange {
     /// @param heldBack whether the client is not being read, because the Director does not take the body
     public void onTimeout(RejectionCause cause, boolean heldBack) {
         boolean noResponse = cause == RejectionCause.DIRECTOR_TIMEOUT;
-        if (throttled && !noResponse) {
+        if (summary.authenticated == null) {
+            reject(RejectionCause.JWT_UNCHECKED, "the JWT was not checked in time");
+        } else if (throttled && !noResponse) {
             reject(RejectionCause.RATE_LIMITED, "paused too long by bytes_per_second of the token");
         } else if (noResponse || heldBack && !responseStarted()) {
             summary.detail = noResponse ? "no response in time" : "stopped reading the request";

@@ -28,8 +28,7 @@ final class RelayedRequest implements BodySink {
     private final @Nullable String tokenHeader;
     private final boolean idempotent;
 
-    @Nullable
-    BodyObserver observer;
+    private @Nullable BodyObserver observer;
 
     private HttpHead head;
     private @Nullable BodySink director;
@@ -155,6 +154,17 @@ final class RelayedRequest implements BodySink {
         trailer = newTrailer;
         if (director != null) {
             director.end(head.identity.withoutReplaced(newTrailer, tokenHeader));
+        }
+    }
+
+    /// Also shows `next` what has arrived while the request waited for its authorisation.
+    void observe(BodyObserver next) {
+        observer = next;
+        if (body != null) {
+            body.showTo(next);
+        }
+        if (complete) {
+            next.onComplete();
         }
     }
 

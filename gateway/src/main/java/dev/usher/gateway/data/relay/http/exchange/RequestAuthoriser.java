@@ -22,6 +22,13 @@ public interface RequestAuthoriser {
     /// @param credential valid during the call only
     StageResult<AuthenticatedExchange> authorise(IpAddress source, RoutableRequest request, PresentedToken credential);
 
+    /// If the last request was refused only for a JWT that nobody has checked yet, has it checked.
+    ///
+    /// @param again runs later on the event loop, and must authorise the request anew
+    default boolean tryAwaitJwtCheck(StageResult.Rejected<?> last, Runnable again) {
+        return false;
+    }
+
     /// Checks after a change of the configuration whether a request in flight would still be authorised.
     ///
     /// @param previous the result of the last check

@@ -62,7 +62,7 @@ final class Http1ClientStream implements ClientStream {
         connection.enter(DownstreamState.BODY);
         var current = createExchange(startedNanos, context.loop().lastNanos());
         current.start(in.readableBytes());
-        if (current.isLive()) {
+        if (!current.hasEnded()) {
             relayRequestBody(in, current);
         }
     }

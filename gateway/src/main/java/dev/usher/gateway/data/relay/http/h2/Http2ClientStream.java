@@ -39,6 +39,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     private boolean grpc;
     private boolean headSent;
     private boolean malformed;
+    private boolean started;
 
     /// What the client has sent before the Director answered its request for a WebSocket; null for other requests.
     private @Nullable ByteBuf earlyFrames;
@@ -98,11 +99,12 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             current.reject(reachedLimit);
         } else {
             current.start(0);
-            if ((endStream || requestsWebSocket) && current.isLive()) {
+            if ((endStream || requestsWebSocket) && !current.hasEnded()) {
                 endRequest(current, NO_TRAILER);
             }
             client.flushLater(current);
         }
+        started = true;
         return current.summary().authenticatedOrNull() != null;
     }
 
@@ -262,7 +264,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     @Override
     public void onAuthorised() {
         timeout.onAuthorised();
-        client.onAuthorised();
+        client.onAuthorised(started ? Objects.requireNonNull(exchange).requestHead().length : 0);
     }
 
     @Override

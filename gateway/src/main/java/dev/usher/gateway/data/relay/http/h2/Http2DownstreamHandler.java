@@ -349,7 +349,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         }
     }
 
-    void onAuthorised() {
+    /// @param chargedBytes the size of a head that has counted as refused while it waited for the check of its JWT
+    void onAuthorised(int chargedBytes) {
+        rejections.giveBack(chargedBytes == 0 ? 0 : 1 + chargedBytes / COUNTED_HEADER_BYTES);
         timeout.onAuthorised();
         decoder.rememberBlocks();
     }

@@ -40,6 +40,25 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                     RejectionCause.TOKEN_ATTRIBUTE_MISSING,
                     403,
                     "The access token lacks an attribute that this service needs, or its value cannot be used in a path."),
+            problem(RejectionCause.JWT_TOO_LARGE, 401, "The JWT is longer than 8KiB."),
+            problem(RejectionCause.JWT_MALFORMED, 401, "The token is no signed JWT with iss, sub, aud and exp."),
+            problem(
+                    RejectionCause.JWT_ALGORITHM,
+                    401,
+                    "The algorithm of the JWT is not asymmetric, or does not fit its key."),
+            problem(RejectionCause.JWT_ISSUER, 401, "The issuer of the JWT is not accepted here."),
+            problem(RejectionCause.JWT_KEY_UNKNOWN, 401, "The issuer does not publish the key that the JWT names."),
+            problem(RejectionCause.JWT_SIGNATURE, 401, "The signature of the JWT is wrong."),
+            problem(RejectionCause.JWT_AUDIENCE, 401, "The JWT is meant for another audience."),
+            problem(RejectionCause.JWT_NOT_YET_VALID, 401, "The JWT is not valid yet."),
+            problem(RejectionCause.JWT_SUBJECT, 403, "The subject of the JWT is not allowed here."),
+            problem(RejectionCause.JWT_CLAIM, 403, "A claim of the JWT is missing, or is no valid attribute."),
+            problem(RejectionCause.JWT_KEYS_UNAVAILABLE, 503, "The gateway cannot get the keys of the JWT's issuer."),
+            problem(RejectionCause.JWT_UNCHECKED, 503, "The JWT cannot be checked at this moment."),
+            problem(
+                    RejectionCause.JWT_LAPSED,
+                    503,
+                    "The JWT of this stream is no longer valid; open it again with a new one."),
             problem(RejectionCause.NO_ROUTE, 404, "No route matches this host, path and method."),
             problem(RejectionCause.HEADER_TIMEOUT, 408, "The request's head did not arrive in time."),
             problem(RejectionCause.BODY_TOO_LARGE, 413, "The request's body is larger than this listener allows."),
@@ -107,11 +126,17 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
         return problem == null ? "The gateway ended the request." : problem.detail;
     }
 
-    /// The same with the [RequestRule] that a bad request has broken, or with what is wrong with an export. Other
-    /// details of the log are not for clients.
+    /// The same with the [RequestRule] that a bad request has broken, or with what is wrong with an export or
+    /// with a JWT's form or times. Other details of the log are not for clients.
     public static String detail(RejectionCause cause, @Nullable String loggedDetail) {
         return switch (cause) {
-            case BAD_REQUEST, EXPORT_MALFORMED, EXPORT_TOO_LARGE, EXPORT_UNSUPPORTED ->
+            case BAD_REQUEST,
+                    TOKEN_EXPIRED,
+                    JWT_NOT_YET_VALID,
+                    JWT_MALFORMED,
+                    EXPORT_MALFORMED,
+                    EXPORT_TOO_LARGE,
+                    EXPORT_UNSUPPORTED ->
                 // The text is written unescaped into JSON and `grpc-message`.
                 loggedDetail == null
                         ? detail(cause)

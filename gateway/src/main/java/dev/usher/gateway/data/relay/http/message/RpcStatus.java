@@ -27,13 +27,16 @@ public final class RpcStatus {
 
     public static int code(RejectionCause cause) {
         return switch (cause) {
-            case TOKEN_MISSING, TOKEN_UNKNOWN, TOKEN_EXPIRED, TOKEN_REVOKED -> UNAUTHENTICATED;
-            case ACL_DENIED, TOKEN_SCOPE, TOKEN_ATTRIBUTE_MISSING -> PERMISSION_DENIED;
             case NO_ROUTE, EXPORT_UNSUPPORTED -> UNIMPLEMENTED;
             case BAD_REQUEST, UNSUPPORTED_CODING, PLAIN_HTTP_ON_TLS, EXPORT_MALFORMED -> INVALID_ARGUMENT;
             case BODY_TOO_LARGE, HEADER_TOO_LARGE, EXPORT_TOO_LARGE, CONNECTION_LIMIT, SOURCE_LIMIT, RATE_LIMITED ->
                 RESOURCE_EXHAUSTED;
-            default -> UNAVAILABLE;
+            default ->
+                switch (ErrorResponse.status(cause)) {
+                    case 401 -> UNAUTHENTICATED;
+                    case 403 -> PERMISSION_DENIED;
+                    default -> UNAVAILABLE;
+                };
         };
     }
 

@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.relay.http.message;
 
+import dev.usher.gateway.core.model.TokenValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The path and the id of a request for logs, `explain` and spans, with `*` for each character of a token.
@@ -40,11 +42,14 @@ public final class TokenMask implements AccessTokenExtractor.Mask {
                 new String(masked == null ? head.bytes : masked, start, end - start, StandardCharsets.ISO_8859_1));
     }
 
-    /// A token that the gateway has made is known by its form, also if no header has it.
+    /// A JWT, and a token that the gateway has made, are known by their form, also if no header has them.
     public static String withoutOwnTokens(String text) {
-        return text.contains("usher_")
-                ? CredentialRemover.USHER_TOKEN
-                        .matcher(text)
+        return without(without(text, "usher_", CredentialRemover.USHER_TOKEN), ".ey", TokenValue.JWT);
+    }
+
+    private static String without(String text, String sign, Pattern token) {
+        return text.contains(sign)
+                ? token.matcher(text)
                         .replaceAll(found -> "*".repeat(found.group().length()))
                 : text;
     }

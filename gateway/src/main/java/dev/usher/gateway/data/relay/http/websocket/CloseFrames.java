@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.websocket;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.relay.http.message.ErrorResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -23,18 +24,15 @@ public final class CloseFrames {
 
     public static short closeCode(RejectionCause cause) {
         return switch (cause) {
-            case TOKEN_MISSING,
-                    TOKEN_UNKNOWN,
-                    TOKEN_EXPIRED,
-                    TOKEN_REVOKED,
-                    TOKEN_SCOPE,
-                    TOKEN_ATTRIBUTE_MISSING,
-                    ACL_DENIED,
-                    CLIENT_CERTIFICATE_INVALID -> POLICY_VIOLATION;
+            case CLIENT_CERTIFICATE_INVALID -> POLICY_VIOLATION;
             case OVERLOADED, RATE_LIMITED -> TRY_AGAIN_LATER;
             case IDLE_TIMEOUT -> GOING_AWAY;
             case INTERNAL_ERROR -> INTERNAL_ERROR;
-            default -> SERVICE_RESTART;
+            default ->
+                switch (ErrorResponse.status(cause)) {
+                    case 401, 403 -> POLICY_VIOLATION;
+                    default -> SERVICE_RESTART;
+                };
         };
     }
 

@@ -98,6 +98,7 @@ class IdentityFieldsTest {
                 null,
                 false,
                 TokenDigestIndex.EMPTY,
+                List.of(),
                 ClusterPolicies.DEFAULTS,
                 Map.of(HTTP, service));
     }

@@ -1,11 +1,13 @@
-package dev.usher.gateway.control.authentication;
+package dev.usher.gateway.control.issuer;
 
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.config.process.ForwardProxy;
-import dev.usher.gateway.core.config.process.OidcSettings;
+import dev.usher.gateway.core.net.SecureUrls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -17,31 +19,37 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.cert.CertificateException;
+import java.text.ParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Sends requests to the OpenID provider. Unlike the library's own client, it limits the size and the whole time of a
+/// Sends requests to an issuer of JWTs. Unlike the library's own client, it limits the size and the whole time of a
 /// response, and follows no redirect. *Confined to one thread,* which it blocks.
-final class OidcHttpClient implements AutoCloseable {
+public final class IssuerClient implements AutoCloseable {
 
     private static final int TIMEOUT_SECONDS = 10;
     private static final int BODY_BYTES_MAX = 1024 * 1024;
 
+    /// What an operator should check when the certificate is not trusted, and when there is no connection.
+    public record Hints(String certificate, String connection) {}
+
+    private final Hints hints;
     private final HttpClient client;
     private final @Nullable ForwardProxy proxy;
 
     /// Without a proxy in the settings, Java's `https.proxyHost` applies. `HTTPS_PROXY` does not, as it may be set for
     /// other programs on a machine that reaches its provider directly.
-    OidcHttpClient(OidcSettings settings) {
-        var authorities = settings.authorities();
-        proxy = settings.proxy() == null ? null : ForwardProxy.parse(settings.proxy());
+    public IssuerClient(@Nullable String authorities, @Nullable ForwardProxy proxy, Hints hints) {
+        this.proxy = proxy;
+        this.hints = hints;
         var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         if (authorities != null) {
-            builder.sslContext(JdkTls.context(null, JdkTls.trusting(Pem.parse(authorities.reveal()))));
+            builder.sslContext(JdkTls.context(null, JdkTls.trusting(Pem.parse(authorities))));
         }
         if (proxy != null) {
             builder.proxy(new TlsOnlyProxySelector(InetSocketAddress.createUnresolved(proxy.host(), proxy.port())));
@@ -49,33 +57,60 @@ final class OidcHttpClient implements AutoCloseable {
         client = builder.build();
     }
 
-    static URI requireSecure(String name, @Nullable URI url) {
-        if (url == null || !OidcSettings.isSecure(url)) {
-            throw OidcException.unavailable(
+    public static URI requireSecure(String name, @Nullable URI url) {
+        if (url == null || !SecureUrls.isSecure(url)) {
+            throw new IssuerUnavailableException(
                     name + ": " + Objects.toString(url, "missing") + " (expected: an https:// URL)");
         }
         return url;
     }
 
-    String get(URI url) {
-        var response = send(new HTTPRequest(HTTPRequest.Method.GET, url));
+    /// The discovery document of `issuer`.
+    ///
+    /// @param credential a bearer token; null for none
+    public Map<String, Object> discover(String issuer, @Nullable String credential) {
+        var base = issuer.replaceFirst("/$", "");
+        var url = URI.create(base + "/.well-known/openid-configuration");
+        try {
+            var document =
+                    Objects.requireNonNullElse(JSONObjectUtils.parse(get(url, credential)), Map.<String, Object>of());
+            var named = Objects.toString(document.get("issuer"), "missing");
+            if (!List.of(base, base + "/").contains(named)) {
+                throw new IssuerUnavailableException("The provider's issuer: " + named + " (expected: " + base + ")");
+            }
+            return document;
+        } catch (ParseException _) {
+            throw new IssuerUnavailableException(url + ": no JSON object (expected: an OpenID provider's metadata)");
+        }
+    }
+
+    public List<JWK> keys(URI url, @Nullable String credential) {
+        return KeySetReader.ofJson(url, get(url, credential));
+    }
+
+    private String get(URI url, @Nullable String credential) {
+        var request = new HTTPRequest(HTTPRequest.Method.GET, url);
+        if (credential != null) {
+            request.setAuthorization("Bearer " + credential);
+        }
+        var response = send(request);
         if (response.getStatusCode() != 200) {
             throw unexpectedStatus(url, response.getStatusCode());
         }
         return Objects.toString(response.getBody(), "");
     }
 
-    HTTPResponse send(HTTPRequest request) {
+    public HTTPResponse send(HTTPRequest request) {
         var body = HttpRequest.BodyPublishers.ofString(Objects.toString(request.getBody(), ""));
         var builder = HttpRequest.newBuilder(request.getURI())
                 .method(request.getMethod().name(), body);
         request.getHeaderMap().forEach((name, values) -> values.forEach(value -> builder.header(name, value)));
-        if (proxy != null && proxy.authorization() != null && usesTls(request.getURI())) {
+        if (proxy != null && proxy.authorization() != null && SecureUrls.usesTls(request.getURI())) {
             builder.header("Proxy-Authorization", proxy.authorization().reveal());
         }
         var answer = exchange(builder.build());
-        if (answer.statusCode() == 407) {
-            throw OidcException.unavailable(
+        if (answer.statusCode() == 407 && proxy != null) {
+            throw new IssuerUnavailableException(
                     "The proxy answered 407 (expected: its user and password in admin.oidc.proxy).");
         }
         if (answer.statusCode() >= 500) {
@@ -98,15 +133,15 @@ final class OidcHttpClient implements AutoCloseable {
                     .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             var cause = Objects.requireNonNull(e.getCause());
-            var advice = isAboutCertificate(cause) ? "Check admin.oidc.ca." : proxyAdvice();
-            throw OidcException.unavailable(
+            var advice = isAboutCertificate(cause) ? hints.certificate : hints.connection;
+            throw new IssuerUnavailableException(
                     request.uri() + ": " + Objects.toString(cause.getMessage(), "no connection") + ". " + advice);
         } catch (TimeoutException _) {
-            throw OidcException.unavailable(
-                    request.uri() + ": no response within " + TIMEOUT_SECONDS + "s. " + proxyAdvice());
+            throw new IssuerUnavailableException(
+                    request.uri() + ": no response within " + TIMEOUT_SECONDS + "s. " + hints.connection);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw OidcException.unavailable("The gateway is stopping.");
+            throw new IssuerUnavailableException("The gateway is stopping.");
         }
     }
 
@@ -114,18 +149,8 @@ final class OidcHttpClient implements AutoCloseable {
         return failure != null && (failure instanceof CertificateException || isAboutCertificate(failure.getCause()));
     }
 
-    private String proxyAdvice() {
-        return proxy == null
-                ? "Behind a proxy, set admin.oidc.proxy; the gateway does not read HTTPS_PROXY or NO_PROXY."
-                : "Check admin.oidc.proxy.";
-    }
-
-    private static boolean usesTls(URI url) {
-        return "https".equalsIgnoreCase(url.getScheme());
-    }
-
-    private static OidcException unexpectedStatus(URI url, int status) {
-        return OidcException.unavailable(url + ": status " + status + " (expected: 200)");
+    private static IssuerUnavailableException unexpectedStatus(URI url, int status) {
+        return new IssuerUnavailableException(url + ": status " + status + " (expected: 200)");
     }
 
     /// A URL without TLS is on loopback, and the proxy would read its secrets.
@@ -139,7 +164,7 @@ final class OidcHttpClient implements AutoCloseable {
 
         @Override
         public List<Proxy> select(URI url) {
-            return List.of(usesTls(url) ? proxy : Proxy.NO_PROXY);
+            return List.of(SecureUrls.usesTls(url) ? proxy : Proxy.NO_PROXY);
         }
 
         @Override

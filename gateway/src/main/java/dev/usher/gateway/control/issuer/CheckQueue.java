@@ -1,0 +1,78 @@
+package dev.usher.gateway.control.issuer;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.net.IpAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The checks that wait, and the three rules by which no source address can take them from others: the sources take
+/// turns, none gets more room than remains free, and each may fail only so often. *Thread-safe:* synchronized.
+final class CheckQueue {
+
+    static final int FAILURES_AT_ONCE = 100;
+    static final Duration FAILURE_INTERVAL = Duration.ofMillis(100);
+    private static final int FAILING_SOURCES_MAX = 10_000;
+
+    private final LinkedHashMap<IpAddress, ArrayDeque<Runnable>> turns = new LinkedHashMap<>();
+    private final Map<IpAddress, Long> reservedBytes = new HashMap<>();
+
+    /// When the failures of a source will be forgotten.
+    private final LinkedHashMap<IpAddress, Long> clearedNanos = new LinkedHashMap<>();
+
+    private final Ticker ticker;
+    private long freeBytes;
+
+    CheckQueue(long bytesMax, Ticker ticker) {
+        this.freeBytes = bytesMax;
+        this.ticker = ticker;
+    }
+
+    /// Takes room for a check until its verdict, also while it waits for keys.
+    synchronized boolean tryReserve(IpAddress source, long bytes) {
+        if (reservedBytes.getOrDefault(source, 0L) + bytes > freeBytes) {
+            return false;
+        }
+        reservedBytes.merge(source, bytes, Long::sum);
+        freeBytes -= bytes;
+        return true;
+    }
+
+    synchronized void release(IpAddress source, long bytes) {
+        reservedBytes.merge(source, -bytes, Long::sum);
+        reservedBytes.remove(source, 0L);
+        freeBytes += bytes;
+    }
+
+    synchronized void add(IpAddress source, Runnable check) {
+        turns.computeIfAbsent(source, _ -> new ArrayDeque<>(1)).add(check);
+    }
+
+    /// To be called once for each [#add].
+    synchronized Runnable takeNext() {
+        var turn = turns.pollFirstEntry();
+        var check = turn.getValue().removeFirst();
+        if (!turn.getValue().isEmpty()) {
+            turns.put(turn.getKey(), turn.getValue());
+        }
+        return check;
+    }
+
+    synchronized void onFailed(IpAddress source) {
+        clearedNanos.putLast(source, ticker.nanos() + debtNanos(source) + FAILURE_INTERVAL.toNanos());
+        if (clearedNanos.size() > FAILING_SOURCES_MAX) {
+            clearedNanos.pollFirstEntry();
+        }
+    }
+
+    synchronized boolean failsTooOften(IpAddress source) {
+        return debtNanos(source) >= FAILURES_AT_ONCE * FAILURE_INTERVAL.toNanos();
+    }
+
+    private long debtNanos(IpAddress source) {
+        var cleared = clearedNanos.get(source);
+        return cleared == null ? 0 : Math.max(0, cleared - ticker.nanos());
+    }
+}

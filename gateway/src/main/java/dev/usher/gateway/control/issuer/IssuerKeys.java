@@ -1,0 +1,145 @@
+package dev.usher.gateway.control.issuer;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/// The last good keys of one source, and when they are fetched again. *Confined to the thread of its timers,* except
+/// [#keys] and [#problem].
+final class IssuerKeys {
+
+    private static final System.Logger LOG = System.getLogger(IssuerKeys.class.getName());
+
+    static final Duration REFRESH = Duration.ofMinutes(1);
+
+    /// Between two fetches that tokens cause, between two failed ones, and between two readings of a file.
+    static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /// Senders of telemetry give up after 10 s.
+    static final Duration WAIT_MAX = Duration.ofSeconds(5);
+
+    final IssuerSettings.KeySource source;
+    private final JwtChecker.Surroundings around;
+    private final Runnable onChanged;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private volatile List<SigningKey> keys = List.of();
+    private volatile @Nullable String problem;
+    private Timers.ScheduledTask timer = () -> {};
+    private boolean fetching;
+    private boolean closed;
+    private long fetchesBegun;
+    private long nextDemandNanos;
+
+    IssuerKeys(IssuerSettings.KeySource source, JwtChecker.Surroundings around, Runnable onChanged) {
+        this.source = source;
+        this.around = around;
+        this.onChanged = onChanged;
+        this.nextDemandNanos = around.ticker().nanos();
+    }
+
+    List<SigningKey> keys() {
+        return keys;
+    }
+
+    /// Why the last fetch has failed; null if it has not.
+    @Nullable
+    String problem() {
+        return problem;
+    }
+
+    /// Stands for the present moment in [#isNewerThan].
+    long mark() {
+        return fetchesBegun;
+    }
+
+    /// Whether the keys come from a fetch that began after `mark`. Only such keys prove that another does not exist.
+    boolean isNewerThan(long mark) {
+        return problem == null && fetchesBegun - (fetching ? 1 : 0) > mark;
+    }
+
+    /// Runs `then` after the current fetch, or after a new one; false if there can be none now.
+    boolean tryAwaitFetch(Runnable then) {
+        long now = around.ticker().nanos();
+        if (problem != null || (!fetching && now - nextDemandNanos < 0)) {
+            return false;
+        }
+        waiting.add(then);
+        if (!fetching) {
+            nextDemandNanos = now + PAUSE.toNanos();
+            fetch();
+        }
+        return true;
+    }
+
+    void fetch() {
+        fetching = true;
+        fetchesBegun++;
+        schedule(
+                WAIT_MAX,
+                () -> onProblem(
+                        Objects.requireNonNullElse(problem, "no response within " + WAIT_MAX.toSeconds() + "s")));
+        var _ = around.fetch().apply(source).whenCompleteAsync(this::onFetched, around::execute);
+    }
+
+    private void onFetched(@Nullable List<SigningKey> fetched, @Nullable Throwable failure) {
+        fetching = false;
+        if (closed) {
+            return;
+        }
+        schedule(fetched == null || source.file() != null ? PAUSE : REFRESH, this::fetch);
+        if (fetched == null) {
+            var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            onProblem(String.valueOf(cause instanceof IssuerUnavailableException ? cause.getMessage() : cause));
+            return;
+        }
+        var before = keys;
+        keys = fetched.stream()
+                .map(each -> before.stream().filter(each::isSameAs).findAny().orElse(each))
+                .toList();
+        before.stream().filter(each -> !keys.contains(each)).forEach(SigningKey::withdraw);
+        if (problem != null || !Set.copyOf(before).equals(Set.copyOf(keys))) {
+            LOG.log(Level.INFO, "issuer {0}: keys in use: {1}", source.issuer(), keys.size());
+            onChanged.run();
+        }
+        problem = null;
+        release();
+    }
+
+    private void onProblem(String text) {
+        if (!text.equals(problem)) {
+            LOG.log(
+                    Level.WARNING,
+                    "issuer {0}: keys not fetched, {1} stay in use: {2}",
+                    source.issuer(),
+                    keys.size(),
+                    text);
+            onChanged.run();
+        }
+        problem = text;
+        release();
+    }
+
+    void close() {
+        closed = true;
+        timer.cancel();
+        keys.forEach(SigningKey::withdraw);
+        release();
+    }
+
+    private void schedule(Duration delay, Runnable task) {
+        timer.cancel();
+        timer = around.timers().after(delay, task);
+    }
+
+    private void release() {
+        waiting.forEach(Runnable::run);
+        waiting.clear();
+    }
+}

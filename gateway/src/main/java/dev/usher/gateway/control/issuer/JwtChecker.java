@@ -1,0 +1,219 @@
+package dev.usher.gateway.control.issuer;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
+import dev.usher.gateway.core.exchange.JwtVerdict.Admitted;
+import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.exchange.JwtVerifier;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the keys of the snapshot's issuers, and checks each new JWT once. *Thread-safe:* all work happens on the one
+/// thread of its timers, which gets none while there is no issuer.
+public final class JwtChecker implements JwtVerifier {
+
+    private static final System.Logger LOG = System.getLogger(JwtChecker.class.getName());
+
+    /// What a waiting check takes beside its token.
+    private static final int CHECK_BYTES = 400;
+
+    private static final Refused QUEUE_FULL =
+            new Refused(RejectionCause.JWT_UNCHECKED, "too many new JWTs wait for their check");
+    private static final Refused FAILS_TOO_OFTEN =
+            new Refused(RejectionCause.JWT_UNCHECKED, "this address has sent too many different invalid JWTs");
+
+    record Surroundings(
+            Timers timers,
+            Ticker ticker,
+            Function<IssuerSettings.KeySource, CompletableFuture<List<SigningKey>>> fetch) {
+
+        void execute(Runnable task) {
+            timers.after(Duration.ZERO, task);
+        }
+    }
+
+    /// @param problem why the last fetch has failed; null if it has not
+    public record IssuerState(
+            ClusterName cluster,
+            String name,
+            int keys,
+            @Nullable String problem) {}
+
+    private final SnapshotHolder snapshots;
+    private final Surroundings around;
+    private final Map<IssuerSettings.KeySource, IssuerKeys> sources = new ConcurrentHashMap<>();
+    private final CheckQueue queue;
+    private final VerdictCache admitted;
+
+    /// Apart from the others, which bad tokens therefore cannot push out.
+    private final VerdictCache refused;
+
+    private long appliedVersion;
+
+    /// @param bytesMax for the admitted tokens, and as much again for those that wait
+    JwtChecker(SnapshotHolder snapshots, Surroundings around, long bytesMax) {
+        this.snapshots = snapshots;
+        this.around = around;
+        this.queue = new CheckQueue(bytesMax, around.ticker);
+        this.admitted = new VerdictCache(bytesMax, Duration.ofHours(1), around.ticker);
+        this.refused = new VerdictCache(bytesMax / 8, IssuerKeys.PAUSE, around.ticker);
+        var everNeeded = new AtomicBoolean();
+        snapshots.onPublished(snapshot -> {
+            if (everNeeded.get() || !sourcesOf(snapshot).isEmpty()) {
+                everNeeded.set(true);
+                around.execute(this::applySnapshot);
+            }
+        });
+    }
+
+    /// Follows the snapshots that are published from now on.
+    ///
+    /// @param timers of one thread that has no other work
+    public static JwtChecker start(SnapshotHolder snapshots, Timers timers, Ticker ticker) {
+        var around = new Surroundings(
+                timers,
+                ticker,
+                source -> CompletableFuture.supplyAsync(() -> KeySetReader.read(source), Thread::startVirtualThread));
+        return new JwtChecker(snapshots, around, Math.min(Runtime.getRuntime().maxMemory() / 16, 64 << 20));
+    }
+
+    @Override
+    public @Nullable JwtVerdict find(Question question) {
+        if (admitted.get(question) instanceof Admitted(var token)
+                && JwtRules.judgeAgain(question.cluster(), token) instanceof Admitted still) {
+            return still;
+        }
+        var known = refused.get(question);
+        return known == null && queue.failsTooOften(question.source()) ? FAILS_TOO_OFTEN : known;
+    }
+
+    @Override
+    public void verify(Question question, String jwt, Consumer<JwtVerdict> then) {
+        if (queue.tryReserve(question.source(), CHECK_BYTES + jwt.length())) {
+            new Job(question, jwt, then).enqueue();
+        } else {
+            then.accept(QUEUE_FULL);
+        }
+    }
+
+    /// Those of the enabled clusters.
+    public List<IssuerState> issuers() {
+        return snapshots.current().clusters().values().stream()
+                .filter(Cluster::enabled)
+                .flatMap(cluster -> cluster.issuers().stream().map(issuer -> stateOf(cluster, issuer)))
+                .toList();
+    }
+
+    private IssuerState stateOf(Cluster cluster, IssuerSettings issuer) {
+        var keys = sources.get(issuer.keySource());
+        return new IssuerState(
+                cluster.name(),
+                issuer.name(),
+                keys == null ? 0 : keys.keys().size(),
+                keys == null ? null : keys.problem());
+    }
+
+    private void applySnapshot() {
+        var snapshot = snapshots.current();
+        if (snapshot.version() == appliedVersion) {
+            return;
+        }
+        appliedVersion = snapshot.version();
+        refused.clear();
+        var wanted = sourcesOf(snapshot);
+        for (var keys : sources.values()) {
+            if (!wanted.remove(keys.source)) {
+                sources.remove(keys.source);
+                keys.close();
+            }
+        }
+        for (var source : wanted) {
+            var keys = new IssuerKeys(source, around, refused::clear);
+            sources.put(source, keys);
+            keys.fetch();
+        }
+    }
+
+    private static Set<IssuerSettings.KeySource> sourcesOf(ConfigurationSnapshot snapshot) {
+        return snapshot.clusters().values().stream()
+                .flatMap(cluster -> cluster.issuers().stream())
+                .map(IssuerSettings::keySource)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /// One request's question, from the queue to its verdict.
+    private final class Job {
+
+        private final Question question;
+        private final SignatureCheck check;
+        private final int tokenBytes;
+        private final Consumer<JwtVerdict> then;
+
+        Job(Question question, String jwt, Consumer<JwtVerdict> then) {
+            this.question = question;
+            this.check = new SignatureCheck(question.cluster(), jwt, sources::get);
+            this.tokenBytes = jwt.length();
+            this.then = then;
+        }
+
+        void enqueue() {
+            queue.add(question.source(), this::run);
+            around.execute(() -> queue.takeNext().run());
+        }
+
+        private void run() {
+            Optional<JwtVerdict> verdict;
+            try {
+                applySnapshot();
+                verdict = Optional.ofNullable(find(question))
+                        .or(() -> check.run(this::enqueue).map(this::remember));
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.ERROR, "a JWT could not be checked", e);
+                verdict = Optional.of(remember(
+                        new Refused(RejectionCause.INTERNAL_ERROR, e.getClass().getName())));
+            }
+            if (verdict.isPresent()) {
+                queue.release(question.source(), CHECK_BYTES + tokenBytes);
+                then.accept(verdict.get());
+            }
+        }
+
+        private JwtVerdict remember(JwtVerdict verdict) {
+            if (!(verdict instanceof Refused(var cause, var _))) {
+                admitted.put(question, verdict, tokenBytes);
+                return verdict;
+            }
+            boolean isFinal = cause != RejectionCause.JWT_UNCHECKED && cause != RejectionCause.JWT_KEYS_UNAVAILABLE;
+            // An outage of the issuer is no fault of the sender.
+            if (cause != RejectionCause.JWT_KEYS_UNAVAILABLE || check.hasTriedKey()) {
+                queue.onFailed(question.source());
+            }
+            var current = snapshots.current().cluster(question.cluster().name());
+            if (isFinal
+                    && current != null
+                    && current.issuers().equals(question.cluster().issuers())) {
+                refused.put(question, verdict, 0);
+            }
+            return verdict;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.usher.gateway.control.issuer;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import dev.usher.foundation.configreader.ConfigReader;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.net.SecureUrls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Reads the present keys of an issuer. *Stateless;* it blocks.
+final class KeySetReader {
+
+    private static final int FILE_BYTES_MAX = 1024 * 1024;
+    private static final int KEYS_MAX = 100;
+    private static final IssuerClient.Hints HINTS =
+            new IssuerClient.Hints("Check the issuer's ca.", "Check that the gateway can reach it.");
+
+    private KeySetReader() {}
+
+    /// At least one key, or an [IssuerUnavailableException].
+    static List<SigningKey> read(IssuerSettings.KeySource source) {
+        var file = source.file();
+        var keys = (file == null ? fetch(source) : ofFile(file))
+                .stream().filter(SigningKey::isUsable).map(SigningKey::new).toList();
+        if (keys.isEmpty() || keys.size() > KEYS_MAX) {
+            throw new IssuerUnavailableException(keys.size() + " keys for signatures (expected: 1.." + KEYS_MAX
+                    + " of RSA with at least 2048 bits, ECDSA or Ed25519)");
+        }
+        return keys;
+    }
+
+    /// Leaves out keys that cannot be read, as RFC 7517 asks.
+    static List<JWK> ofJson(Object origin, String text) {
+        try {
+            var set = JSONObjectUtils.parse(text);
+            var items = set == null ? null : JSONObjectUtils.getJSONObjectArray(set, "keys");
+            if (items != null) {
+                return Stream.of(items).flatMap(KeySetReader::ofItem).toList();
+            }
+        } catch (ParseException _) {
+            // Reported below, without the library's message, which may quote the text.
+        }
+        throw new IssuerUnavailableException(origin + ": malformed response (expected: a JSON Web Key Set)");
+    }
+
+    private static Stream<JWK> ofItem(Map<String, Object> item) {
+        try {
+            return Stream.of(JWK.parse(item));
+        } catch (ParseException | RuntimeException _) {
+            return Stream.of();
+        }
+    }
+
+    private static List<JWK> fetch(IssuerSettings.KeySource source) {
+        var credentialFile = source.credentialFile();
+        var credential = credentialFile == null ? null : text(credentialFile);
+        if (credential != null && !credential.matches("[!-~]+")) {
+            throw new IssuerUnavailableException(credentialFile + ": (not shown) (expected: one token on one line)");
+        }
+        try (var client = new IssuerClient(source.ca(), null, HINTS)) {
+            var url = source.url();
+            return client.keys(
+                    url == null ? keysUrl(source.issuer(), client.discover(source.issuer(), credential)) : url,
+                    credential);
+        }
+    }
+
+    /// An issuer with TLS may not lead the gateway to a plain port of its own machine.
+    private static URI keysUrl(String issuer, Map<String, Object> document) {
+        var text = Objects.toString(document.get("jwks_uri"), "missing");
+        try {
+            var url = IssuerClient.requireSecure("jwks_uri", URI.create(text));
+            if (SecureUrls.usesTls(url) || !SecureUrls.usesTls(URI.create(issuer))) {
+                return url;
+            }
+        } catch (IllegalArgumentException _) {
+            // Reported below.
+        }
+        throw new IssuerUnavailableException("jwks_uri: " + text + " (expected: an https:// URL)");
+    }
+
+    private static List<JWK> ofFile(Path file) {
+        var text = text(file);
+        try {
+            if (text.startsWith("{")) {
+                return ofJson(file, text);
+            }
+            var keys = new ArrayList<JWK>();
+            for (var block :
+                    text.substring(Math.max(0, text.indexOf("-----BEGIN"))).split("(?=-----BEGIN)", -1)) {
+                keys.add(JWK.parseFromPEMEncodedObjects(block));
+            }
+            return keys;
+        } catch (JOSEException | RuntimeException _) {
+            throw new IssuerUnavailableException(
+                    file + ": other content (expected: a JSON Web Key Set, or RSA or EC public keys in PEM)");
+        }
+    }
+
+    private static String text(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            var bytes = in.readNBytes(FILE_BYTES_MAX + 1);
+            if (bytes.length <= FILE_BYTES_MAX) {
+                return ConfigReader.decode(new ByteArrayInputStream(bytes))
+                        .readAllAsString()
+                        .strip();
+            }
+        } catch (IOException _) {
+            // Reported below.
+        }
+        throw new IssuerUnavailableException(file + ": cannot be read (expected: a text file of at most 1MiB)");
+    }
+}

@@ -1,0 +1,134 @@
+package dev.usher.gateway.control.issuer;
+
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
+import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.Cluster;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The check of one JWT against the keys of a cluster's issuers, which may have to wait for a fetch.
+///
+/// Several sources can have the same `iss`, as Kubernetes clusters do by default. A token counts only for the issuers
+/// whose own source has its key. *Confined to the checking thread.*
+final class SignatureCheck {
+
+    private final Cluster cluster;
+    private final String text;
+    private final Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources;
+
+    /// When each source was first found without the token's key.
+    private final Map<IssuerKeys, Long> marks = new HashMap<>();
+
+    private boolean triedKey;
+
+    SignatureCheck(Cluster cluster, String text, Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources) {
+        this.cluster = cluster;
+        this.text = text;
+        this.sources = sources;
+    }
+
+    /// Empty if it waits for keys, and calls `again` then.
+    Optional<JwtVerdict> run(Runnable again) {
+        return UnverifiedJwt.parse(text, jwt -> Optional.ofNullable(judge(jwt, again)), Optional::of);
+    }
+
+    /// Whether it has taken the time to compute a signature.
+    boolean hasTriedKey() {
+        return triedKey;
+    }
+
+    private @Nullable JwtVerdict judge(UnverifiedJwt jwt, Runnable again) {
+        var candidates = cluster.issuers().stream()
+                .filter(each -> each.issuer().equals(jwt.issuer()))
+                .map(IssuerSettings::keySource)
+                .distinct()
+                .toList();
+        if (candidates.isEmpty()) {
+            return Refused.of(
+                    RejectionCause.JWT_ISSUER,
+                    "iss",
+                    jwt.issuer(),
+                    JwtRules.anyOf(cluster.issuers(), IssuerSettings::issuer));
+        }
+        JwtVerdict refusal = null;
+        var undecided = new ArrayList<IssuerKeys>();
+        for (var candidate : candidates) {
+            var keys = sources.apply(candidate);
+            if (keys == null) {
+                return new Refused(RejectionCause.JWT_UNCHECKED, "the issuers have just changed");
+            }
+            var verdict = judgeBy(keys, jwt);
+            if (verdict instanceof JwtVerdict.Admitted) {
+                return verdict;
+            }
+            if (verdict == null) {
+                undecided.add(keys);
+            } else {
+                refusal = verdict;
+            }
+        }
+        if (refusal != null) {
+            // Only a source that has not been read yet is likely to have the same key.
+            undecided.removeIf(keys -> !keys.keys().isEmpty());
+        }
+        undecided.removeIf(keys -> keys.isNewerThan(marks.computeIfAbsent(keys, IssuerKeys::mark)));
+        if (!undecided.isEmpty()) {
+            return awaitKeys(undecided, jwt, again);
+        }
+        if (refusal != null) {
+            return refusal;
+        }
+        return triedKey
+                ? wrongSignature()
+                : Refused.of(RejectionCause.JWT_KEY_UNKNOWN, "kid", jwt.keyId(), "a key that the issuer publishes");
+    }
+
+    /// Null if the token may be of a key that is not among them.
+    private @Nullable JwtVerdict judgeBy(IssuerKeys keys, UnverifiedJwt jwt) {
+        for (var key : keys.keys()) {
+            if (jwt.mayBeOf(key) && key.fits(jwt.algorithm())) {
+                triedKey = true;
+                if (key.hasSigned(jwt.signed())) {
+                    return JwtRules.judge(cluster, jwt.signedBy(key, keys.source));
+                }
+            }
+        }
+        var named = keys.keys().stream().filter(jwt::names).toList();
+        if (named.isEmpty()) {
+            return null;
+        }
+        return named.stream().anyMatch(key -> key.fits(jwt.algorithm()))
+                ? wrongSignature()
+                : Refused.of(RejectionCause.JWT_ALGORITHM, "alg", jwt.algorithm(), "that of the key which kid names");
+    }
+
+    private static @Nullable Refused awaitKeys(List<IssuerKeys> undecided, UnverifiedJwt jwt, Runnable again) {
+        var refusal = Refused.of(
+                RejectionCause.JWT_UNCHECKED,
+                "kid",
+                jwt.keyId(),
+                "a known key; the keys are fetched at most every " + IssuerKeys.PAUSE.toSeconds() + "s");
+        for (var keys : undecided) {
+            if (keys.tryAwaitFetch(again)) {
+                return null;
+            }
+            var problem = keys.problem();
+            if (problem != null) {
+                refusal = new Refused(RejectionCause.JWT_KEYS_UNAVAILABLE, problem);
+            }
+        }
+        return refusal;
+    }
+
+    private static Refused wrongSignature() {
+        return new Refused(RejectionCause.JWT_SIGNATURE, "no key of the issuer has made this signature");
+    }
+}

@@ -1,0 +1,120 @@
+package dev.usher.gateway.control.issuer;
+
+import com.nimbusds.jose.Header;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.snapshot.SignedClaims;
+import java.text.ParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A JWT as a stranger has sent it. Of its header only `alg` and `kid` are used, and never a key or a URL.
+record UnverifiedJwt(JWSObject signed, Map<String, Object> claims) {
+
+    private static final Pattern FORM = Pattern.compile("[\\w-]++\\.[\\w-]++\\.[\\w-]*+");
+    private static final double SECONDS_MAX = 253_402_300_799d;
+
+    /// Hands a well-formed token to `next`, and refuses any other.
+    static <R> R parse(String text, Function<UnverifiedJwt, R> next, Function<Refused, R> refuse) {
+        UnverifiedJwt jwt;
+        try {
+            if (!FORM.matcher(text).matches()) {
+                throw new ParseException("form", 0);
+            }
+            var algorithm = Header.parseAlgorithm(
+                    JSONObjectUtils.parse(new Base64URL(text.substring(0, text.indexOf('.'))).decodeToString()));
+            if (!(algorithm instanceof JWSAlgorithm named && JWSAlgorithm.Family.SIGNATURE.contains(named))) {
+                return refuse.apply(
+                        Refused.of(RejectionCause.JWT_ALGORITHM, "alg", algorithm, "one of RSA, ECDSA or Ed25519"));
+            }
+            var signed = JWSObject.parse(text);
+            jwt = new UnverifiedJwt(
+                    signed, Objects.requireNonNull(signed.getPayload().toJSONObject()));
+        } catch (ParseException | RuntimeException _) {
+            return refuse.apply(malformed("token", "(not shown)", "two JSON objects and a signature, in base64url"));
+        }
+        var problem = jwt.checkForm();
+        return problem == null ? next.apply(jwt) : refuse.apply(problem);
+    }
+
+    private @Nullable Refused checkForm() {
+        if (signed.getHeader().getCriticalParams() != null) {
+            return malformed("crit", signed.getHeader().getCriticalParams(), "none");
+        }
+        if (!(claims.get("exp") instanceof Number)) {
+            return malformed("exp", claims.get("exp"), "seconds since the epoch");
+        }
+        if (!(claims.getOrDefault("nbf", 0) instanceof Number)) {
+            return malformed("nbf", claims.get("nbf"), "seconds since the epoch");
+        }
+        return claims.get("sub") instanceof String subject
+                        && !subject.isEmpty()
+                        && subject.length() <= TokenName.SUBJECT_MAX
+                ? null
+                : malformed("sub", claims.get("sub"), "1 to " + TokenName.SUBJECT_MAX + " characters");
+    }
+
+    private static Refused malformed(String field, @Nullable Object value, String expected) {
+        return Refused.of(RejectionCause.JWT_MALFORMED, field, value, expected);
+    }
+
+    @Nullable
+    Object issuer() {
+        return claims.get("iss");
+    }
+
+    @Nullable
+    String keyId() {
+        return signed.getHeader().getKeyID();
+    }
+
+    boolean names(SigningKey key) {
+        return keyId() != null && Objects.equals(keyId(), key.id());
+    }
+
+    /// A token or a key without an id may belong to any.
+    boolean mayBeOf(SigningKey key) {
+        return keyId() == null || key.id() == null || names(key);
+    }
+
+    JWSAlgorithm algorithm() {
+        return signed.getHeader().getAlgorithm();
+    }
+
+    /// Its claims, once `key` is known to have signed it.
+    SignedClaims signedBy(SigningKey key, IssuerSettings.KeySource source) {
+        var audience = claims.get("aud");
+        Stream<?> audiences = audience instanceof List<?> several ? several.stream() : Stream.ofNullable(audience);
+        // The text takes a fifth of the memory of the parsed claims, which only a change of the issuers needs again.
+        var payload = signed.getPayload().toString();
+        return new SignedClaims(
+                source,
+                key::isWithdrawn,
+                String.valueOf(claims.get("sub")),
+                audiences
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast)
+                        .toList(),
+                millis("nbf"),
+                millis("exp"),
+                claim -> claim.findIn(new Payload(payload).toJSONObject()));
+    }
+
+    private long millis(String name) {
+        return claims.get(name) instanceof Number seconds
+                ? (long) (Math.clamp(seconds.doubleValue(), 0, SECONDS_MAX) * 1000)
+                : 0;
+    }
+}

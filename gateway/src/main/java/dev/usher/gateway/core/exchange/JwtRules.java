@@ -1,0 +1,155 @@
+package dev.usher.gateway.core.exchange;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.foundation.crypto.Sha256;
+import dev.usher.gateway.core.config.cluster.AttributeSource;
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.config.cluster.TokenAttributes;
+import dev.usher.gateway.core.exchange.JwtVerdict.Admitted;
+import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.SignedClaims;
+import dev.usher.gateway.core.snapshot.Token;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a cluster admits signed claims, and turns them into the identity that a stored token has.
+/// *Stateless.*
+public final class JwtRules {
+
+    private static final long LEEWAY_MILLIS = 60_000;
+
+    /// The last part of the leeway, in which a TCP connection is ended in order.
+    private static final long WIND_DOWN_MILLIS = 15_000;
+
+    private JwtRules() {}
+
+    /// From when a TCP connection with this token is being ended.
+    public static long windDownMillis(Token token) {
+        return token.expiresAtMillis() - (token.jwt() == null ? 0 : WIND_DOWN_MILLIS);
+    }
+
+    public static JwtVerdict judge(Cluster cluster, SignedClaims claims) {
+        var trusting = cluster.issuers().stream()
+                .filter(each -> each.keySource().equals(claims.source()))
+                .toList();
+        var addressed = trusting.stream()
+                .filter(each -> claims.audiences().contains(each.audience()))
+                .toList();
+        if (addressed.isEmpty()) {
+            return Refused.of(
+                    RejectionCause.JWT_AUDIENCE, "aud", claims.audiences(), anyOf(trusting, IssuerSettings::audience));
+        }
+        for (var issuer : addressed) {
+            if (issuer.admits(claims.subject())) {
+                return identify(cluster, issuer, claims);
+            }
+        }
+        return Refused.of(
+                RejectionCause.JWT_SUBJECT,
+                "sub",
+                claims.subject(),
+                "one of the subjects of " + anyOf(addressed, IssuerSettings::name));
+    }
+
+    /// Judges a JWT that was admitted before by the present settings and keys.
+    @SuppressWarnings("ReferenceEquality") // Unchanged issuers are the same list in the next snapshot.
+    public static JwtVerdict judgeAgain(Cluster cluster, Token token) {
+        var jwt = Objects.requireNonNull(token.jwt());
+        var claims = jwt.claims();
+        var verdict = jwt.judgedBy() == cluster.issuers() ? new Admitted(token) : judge(cluster, claims);
+        boolean keysChanged = verdict instanceof Admitted
+                ? claims.keyWithdrawn().getAsBoolean()
+                : cluster.issuers().stream()
+                        .anyMatch(each -> each.name().equals(jwt.issuer())
+                                && !each.keySource().equals(claims.source()));
+        if (keysChanged) {
+            return new Refused(RejectionCause.JWT_LAPSED, "the keys of issuer " + jwt.issuer() + " have changed");
+        }
+        return verdict instanceof Admitted
+                ? verdict
+                : new Refused(RejectionCause.TOKEN_REVOKED, "no issuer admits " + token.name() + " any more");
+    }
+
+    /// Null while an admitted JWT is valid.
+    public static @Nullable Refused checkTimes(Token token, long nowMillis) {
+        var claims = Objects.requireNonNull(token.jwt()).claims();
+        if (nowMillis >= token.expiresAtMillis()) {
+            return new Refused(
+                    RejectionCause.TOKEN_EXPIRED,
+                    "The JWT of " + token.name() + " expired on " + Instant.ofEpochMilli(claims.expiresMillis()) + ".");
+        }
+        return nowMillis + LEEWAY_MILLIS >= claims.notBeforeMillis()
+                ? null
+                : new Refused(
+                        RejectionCause.JWT_NOT_YET_VALID,
+                        "The JWT of " + token.name() + " is valid from "
+                                + Instant.ofEpochMilli(claims.notBeforeMillis()) + ".");
+    }
+
+    /// The verdict on a valid JWT of that name, with `CLAIM` for each claim; null if no issuer gives such names.
+    public static @Nullable JwtVerdict judgeByName(Cluster cluster, TokenName name) {
+        for (var issuer : cluster.issuers()) {
+            var subject = name.subjectAt(issuer.name());
+            if (subject != null) {
+                return judge(
+                        cluster,
+                        new SignedClaims(
+                                issuer.keySource(),
+                                () -> false,
+                                subject,
+                                List.of(issuer.audience()),
+                                0,
+                                Long.MAX_VALUE - LEEWAY_MILLIS,
+                                _ -> "CLAIM"));
+            }
+        }
+        return null;
+    }
+
+    public static String anyOf(List<IssuerSettings> issuers, Function<IssuerSettings, String> value) {
+        return issuers.stream().map(value).distinct().collect(Collectors.joining(" or "));
+    }
+
+    private static JwtVerdict identify(Cluster cluster, IssuerSettings issuer, SignedClaims claims) {
+        var attributes = new HashMap<String, String>();
+        for (var each : issuer.attributes().entrySet()) {
+            switch (each.getValue()) {
+                case AttributeSource.Fixed(var text) -> attributes.put(each.getKey(), text);
+                case AttributeSource.Claim claim -> {
+                    var value = claims.values().apply(claim);
+                    var text = value instanceof String || value instanceof Long ? String.valueOf(value) : "";
+                    if (!TokenAttributes.isExactValue(text)) {
+                        return Refused.of(
+                                RejectionCause.JWT_CLAIM,
+                                "claim " + claim.path(),
+                                value,
+                                TokenAttributes.VALUE_EXPECTED + ", without spaces at the ends");
+                    }
+                    attributes.put(each.getKey(), text);
+                }
+            }
+        }
+        var name = TokenName.ofJwt(issuer.name(), claims.subject());
+        // No stored token can have a line feed, and so none has this digest.
+        var digest = TokenDigest.of(Sha256.create().digest((cluster.name() + "\n" + name).getBytes(UTF_8)));
+        return new Admitted(new Token(
+                name,
+                digest,
+                claims.expiresMillis() + LEEWAY_MILLIS,
+                Set.of(),
+                null,
+                attributes,
+                issuer.bytesPerSecond(),
+                new Token.Jwt(claims, issuer.name(), cluster.issuers())));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.usher.gateway.core.exchange;
+
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Cluster;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the signatures of JWTs away from the event loops. *Thread-safe;* no method blocks.
+public interface JwtVerifier {
+
+    int BYTES_MAX = 8 * 1024;
+
+    /// @param digest of the JWT's text
+    record Question(Cluster cluster, TokenDigest digest, IpAddress source) {}
+
+    /// The verdict, if it needs no work; else null.
+    @Nullable
+    JwtVerdict find(Question question);
+
+    /// @param then called once, on any thread
+    void verify(Question question, String jwt, Consumer<JwtVerdict> then);
+}

@@ -1,0 +1,155 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.crypto.Sha256;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.JwtRules;
+import dev.usher.gateway.core.exchange.JwtVerdict;
+import dev.usher.gateway.core.exchange.JwtVerdict.Admitted;
+import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.exchange.JwtVerifier;
+import dev.usher.gateway.core.exchange.PresentedToken;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.loop.EventLoopState;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the verdicts on the JWTs of one connection, and lets a request wait for one that is not known yet.
+///
+/// It keeps the last admitted JWT, as an Agent sends the same one for an hour, and comparing it is far cheaper than
+/// hashing it. *Confined to one event loop.*
+final class ConnectionJwts {
+
+    private static final VarHandle LONG_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final Refused UNCHECKED =
+            new Refused(RejectionCause.JWT_UNCHECKED, "the JWT has not been checked yet");
+
+    private final EventLoopState state;
+    private byte[] lastBytes = {};
+    private @Nullable Token lastToken;
+    private @Nullable Unchecked unchecked;
+
+    /// The verdicts for which the request that is being authorised again has waited. Not all verdicts are cached.
+    private Map<List<?>, JwtVerdict> awaited = Map.of();
+
+    private record Unchecked(JwtVerifier.Question question, String text) {}
+
+    ConnectionJwts(EventLoopState state) {
+        this.state = state;
+    }
+
+    /// Whether it begins as a JSON object does in base64.
+    static boolean looksLikeJwt(PresentedToken.Value sent) {
+        var bytes = sent.bytes();
+        return sent.length() > 2 * Long.BYTES
+                && bytes[sent.start()] == 'e'
+                && (bytes[sent.start() + 1] == 'y' || bytes[sent.start() + 1] == 'w');
+    }
+
+    StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken.Value sent, long nowMillis) {
+        unchecked = null;
+        return switch (verdictOn(routed, sent)) {
+            case Refused(var cause, var detail) -> new StageResult.Rejected<>(cause, routed, null, detail);
+            case Admitted(var token) ->
+                JwtRules.checkTimes(token, nowMillis) instanceof Refused(var cause, var detail)
+                        ? new StageResult.Rejected<>(cause, routed, token, detail)
+                        : new StageResult.Passed<>(new AuthenticatedExchange(routed, token));
+        };
+    }
+
+    /// Whether `result`, the last one, refuses a JWT only because nobody has checked it yet.
+    boolean needsCheck(StageResult<?> result) {
+        return unchecked != null
+                && result instanceof StageResult.Rejected<?> rejected
+                && rejected.cause() == RejectionCause.JWT_UNCHECKED;
+    }
+
+    /// Has that JWT checked, and then runs `again` on the event loop.
+    void check(Runnable again) {
+        var asked = Objects.requireNonNull(unchecked);
+        unchecked = null;
+        var verdicts = new HashMap<>(awaited);
+        state.exchangesAwaitingJwtCheck++;
+        state.condition
+                .jwtVerifier()
+                .verify(
+                        asked.question,
+                        asked.text,
+                        verdict -> state.eventLoop.execute(() -> {
+                            state.exchangesAwaitingJwtCheck--;
+                            verdicts.put(keyOf(asked.question), verdict);
+                            awaited = verdicts;
+                            try {
+                                again.run();
+                            } finally {
+                                awaited = Map.of();
+                            }
+                        }));
+    }
+
+    private JwtVerdict verdictOn(RoutedExchange routed, PresentedToken.Value sent) {
+        var cluster = routed.accessCluster();
+        if (lastToken != null && isLast(sent) && JwtRules.judgeAgain(cluster, lastToken) instanceof Admitted still) {
+            lastToken = still.token();
+            return still;
+        }
+        if (sent.length() > JwtVerifier.BYTES_MAX) {
+            return Refused.of(
+                    RejectionCause.JWT_TOO_LARGE, "length", sent.length(), "at most " + JwtVerifier.BYTES_MAX);
+        }
+        var bytes = Arrays.copyOfRange(sent.bytes(), sent.start(), sent.start() + sent.length());
+        var question =
+                new JwtVerifier.Question(cluster, TokenDigest.of(Sha256.create().digest(bytes)), routed.source());
+        var verdict = known(question);
+        if (verdict == null) {
+            unchecked = new Unchecked(question, new String(bytes, StandardCharsets.ISO_8859_1));
+            return UNCHECKED;
+        }
+        if (verdict instanceof Admitted(var token)) {
+            lastBytes = bytes;
+            lastToken = token;
+        }
+        return verdict;
+    }
+
+    /// Issuers and keys may have changed while the request waited.
+    private @Nullable JwtVerdict known(JwtVerifier.Question question) {
+        return switch (awaited.get(keyOf(question))) {
+            case Refused refused -> refused;
+            case Admitted(var token) -> JwtRules.judgeAgain(question.cluster(), token);
+            case null -> state.condition.jwtVerifier().find(question);
+        };
+    }
+
+    /// The next request of the connection may be read meanwhile, and go to another cluster.
+    private static List<?> keyOf(JwtVerifier.Question question) {
+        return List.of(question.cluster().name(), question.digest());
+    }
+
+    /// Compares all bytes, never up to the first difference: behind a proxy, strangers share a connection.
+    private boolean isLast(PresentedToken.Value sent) {
+        if (sent.length() != lastBytes.length) {
+            return false;
+        }
+        var bytes = sent.bytes();
+        int start = sent.start();
+        int end = lastBytes.length - Long.BYTES;
+        long difference = (long) LONG_VIEW.get(lastBytes, end) ^ (long) LONG_VIEW.get(bytes, start + end);
+        for (int i = 0; i < end; i += Long.BYTES) {
+            difference |= (long) LONG_VIEW.get(lastBytes, i) ^ (long) LONG_VIEW.get(bytes, start + i);
+        }
+        return difference == 0;
+    }
+}
