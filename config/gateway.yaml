@@ -523,7 +523,21 @@ clusters:
         # Default: false.
         enabled: true
         # Issuers whose JWTs count as tokens; see docs/traffic/access.md. Default: none.
-        issuers: []
+        issuers:
+            # Its name in logs and metrics. Required.
+          - name: prod
+            # The claim iss, below which the keys are discovered. Required.
+            issuer: https://localhost:6443
+            # The claim aud. Required.
+            audience: usher
+            # Who may send; * stands for any text. Required.
+            subjects: ["system:serviceaccount:*:otel-agent"]
+            # Texts, or claims by their names or JSON pointers. Default: none.
+            attributes: {tenant: {claim: /kubernetes.io/namespace}}
+            # For each subject. Default: unlimited.
+            bytes_per_second: unlimited
+            # In place of discovery; keys_file is a third way. Fetching may need ca and credential_file. Default: none.
+            keys_url: https://localhost:6443/openid/v1/jwks
         # `usher token new` generates an entry. Default: none.
         list:
             # Unique in the cluster. Required.

@@ -137,6 +137,7 @@ labels:
   direction: Whether data came from clients (`in`) or went to them (`out`).
   director: The name of a Director.
   grpc_status: The name of a gRPC status, such as `OK` or `UNAVAILABLE`. A status has a series once it has occurred.
+  issuer: The name of an issuer of JWTs.
   id: The name of a memory pool or buffer pool of the JVM.
   java: The version of the Java runtime.
   le: The upper bound of a bucket of a histogram, in seconds.

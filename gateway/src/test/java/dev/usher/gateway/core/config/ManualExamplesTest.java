@@ -35,7 +35,11 @@ class ManualExamplesTest {
         Files.writeString(folder.resolve("certs/agents-ca.crt"), "authority");
         Files.writeString(folder.resolve("certs/agents-ca.crl"), "list");
 
-        var loaded = GatewayConfiguration.parse("gateway.yaml", complete(example), folder, _ -> null);
+        Files.copy(folder.resolve("certs/collectors-ca.crt"), folder.resolve("ca.crt"));
+        Files.writeString(folder.resolve("token"), "credential");
+        var inPod = example.replace("/var/run/secrets/kubernetes.io/serviceaccount/", "");
+
+        var loaded = GatewayConfiguration.parse("gateway.yaml", complete(inPod), folder, _ -> null);
 
         assertThat(loaded.warnings()).isEmpty();
     }
