@@ -60,6 +60,7 @@
     <jmh.version>1.37</jmh.version>
 
     <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
@@ -473,7 +474,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NotJavadoc:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NotJavadoc:OFF</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -24,7 +24,7 @@ class FailoverIT {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void noAnsweredEventIsLostOrDoubled() throws IOException {
         runWithPolicy("least_requests");
     }

@@ -77,6 +77,7 @@ class RolloutUnderLoadIT {
     }
 
     @Test
+    @Tag("soak")
     void aFailingDriverIsRolledBackAndItsOutputIsKept() {
         assertRolledBack("echo no space; exit 1", "no space");
     }
