@@ -18,20 +18,21 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /// YAML as maps, lists and scalars, for documents that another process validates. References to files and variables
-/// are resolved only to the PEM text of a cluster's `tls`, so that somebody else's document cannot disclose other
-/// secrets, and to the secrets of headers if the caller allows it.
+/// are resolved only to the PEM text of a cluster's TLS settings, so that somebody else's document cannot disclose
+/// other secrets, and to the secrets of headers if the caller allows it.
 /// The position of each value is kept. *Confined to one thread.*
 public final class YamlDocument {
 
     public static final int CHARACTERS_MAX = ConfigReader.FILE_BYTES_MAX;
 
-    private static final Pattern PEM_POINTER =
-            Pattern.compile("/clusters/\\d+/tls/(certificate|private_key|ca|also_trusted)");
+    private static final Pattern PEM_POINTER = Pattern.compile(
+            "/clusters/\\d+/(tls/(certificate|private_key|ca|also_trusted)|access/tokens/issuers/\\d+/ca)");
 
     private static final Pattern HEADER_POINTER =
             Pattern.compile("/clusters/\\d+/services/[^/]+/headers/set/[^/]+(/secret)?");
 
-    private static final Pattern FREE_TEXT_POINTER = Pattern.compile("^/tokens/\\d+/attributes/|/headers/set/");
+    private static final Pattern FREE_TEXT_POINTER =
+            Pattern.compile("/(tokens|issuers)/\\d+/attributes/|/headers/set/");
 
     private final boolean readsHeaderSecrets;
     private final String name;

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.testkit.TestCertificates;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -60,6 +61,10 @@ class IdentityCommandsIT extends CommandFixture {
 
         run("apply -f -", manifest.formatted(issuer.replace(", r: eu", ""))).ok();
         assertThat(run("export").ok()).doesNotContain("r: eu");
+        environment.put("CA", new TestCertificates().caPem());
+        run("apply -f -", manifest.formatted(issuer.replace("[a]", "[a], ca: '${env:CA}'")))
+                .ok();
+        assertThat(run("export").ok()).contains("BEGIN CERTIFICATE");
         run("apply -f -", manifest.formatted("")).ok();
         assertThat(run("export").ok()).doesNotContain("a.test");
     }

@@ -6,6 +6,7 @@ import dev.usher.gateway.control.store.RunningGateway;
 import dev.usher.gateway.control.store.SettingsLevels;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -46,19 +47,22 @@ public final class OlderGatewayRule {
             Map<String, Integer> stored,
             Map<String, Integer> needed,
             RuleViolationCollector violations) {
-        needed.forEach((setting, level) -> {
+        var reported = new HashSet<String>();
+        needed.forEach((path, level) -> {
+            // The keys of an issuer can only be set together.
+            var setting = path.replaceFirst("(?<=^access\\.tokens\\.issuers)\\..*", "");
             var older = gateways.stream()
                     .filter(gateway -> gateway.settingsLevel() < level)
                     .map(RunningGateway::name)
                     .distinct()
                     .toList();
-            if (older.isEmpty()) {
+            if (older.isEmpty() || !reported.add(setting)) {
                 return;
             }
             var key = setting.split(":|\\.\\*|(?<=^directors)\\.", 2)[0];
             var problem = setting + " cannot be read by the older version of gateway" + (older.size() == 1 ? " " : "s ")
                     + String.join(", ", older);
-            if (stored.containsKey(setting)) {
+            if (stored.keySet().stream().anyMatch(each -> each.equals(setting) || each.startsWith(setting + "."))) {
                 violations.addWarning(
                         key,
                         Code.OLDER_GATEWAY,

@@ -61,7 +61,7 @@ public record IssuerSettings(
                                     "The claim `iss`, exactly. Without `keys_url` and `keys_file`, the keys are found by the"
                                             + " discovery document below this URL."),
                     Keys.string("audience").required().doc("A value that the claim `aud` must have."),
-                    Keys.values("subjects", "a subject, in which * stands for any text", IssuerSettings::parseSubject)
+                    Keys.values("subjects", "texts of up to 255 characters", IssuerSettings::parseSubject)
                             .required("a list of the subjects that may send; \"*\" admits all of this issuer")
                             .doc("The claim `sub` must match one of these. `*` stands for any text."),
                     TokenAttributes.key(AttributeSource.KEY)
@@ -137,6 +137,11 @@ public record IssuerSettings(
     }
 
     private void check(Values values) {
+        subjects.stream()
+                .filter(each -> each.matches("\\^.*|.*(:\\.[*+]|, |,system:|serviceaccounts:).*"))
+                .forEach(each -> values.warning(
+                        "subjects",
+                        each + " is taken literally except for *, and not as a list, a group or a regular expression"));
         if (subjects.size() > SUBJECTS_MAX) {
             values.mistake("subjects", subjects.size() + " subjects (expected: at most " + SUBJECTS_MAX + ")");
         }

@@ -42,8 +42,8 @@ export function issuerSection(cluster, readOnly) {
   const list = () => [
     enabled ? nothing : notice('warn', 'Access tokens are off, so requests need no JWT.'),
     table('Issuers', rows, [
-      ['Name', ({ name }) => name],
-      ['Issuer', ({ issuer, audience }) => html`${issuer}<br />${muted(`For the audience ${audience}`)}`, 'grow'],
+      ['Name', (/** @type {Issuer} */ { name }) => name],
+      ['Issuer', issuerCell, 'grow'],
       ['Subjects', subjectCell, 'grow'],
       !readOnly && ['Actions', actions, 'menu'],
     ]),
@@ -55,6 +55,9 @@ export function issuerSection(cluster, readOnly) {
     readOnly ? nothing : button('Add issuer…', () => askForIssuer(cluster)),
   );
 }
+
+/** @param {Issuer} entry */
+const issuerCell = ({ issuer, audience }) => html`${issuer}<br />${muted(`For the audience ${audience}`)}`;
 
 /** @param {Issuer} issuer */
 function subjectCell({ subjects, attributes }) {
