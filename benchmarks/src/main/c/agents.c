@@ -3,10 +3,12 @@
 // Each line of input, "SECONDS RATE", runs a window and prints "RESPONSES ERRORS SECONDS P99_MILLISECONDS".
 // At a rate, the Agents take turns, and a request is timed from its scheduled start, also if its Agent was still busy.
 // Each request starts at a random moment of its turn, so that two generators with the same rate keep no fixed order.
+// With the argument "random", arrivals are a Poisson process instead, and each goes to a random Agent that is free.
 // With rate 0, each Agent sends again as soon as it has a response. SIGUSR1 ends the load at a rate.
 #include "loopback.h"
 
 #include "grpc.h"
+#include <math.h>
 #include <time.h>
 
 enum { SAMPLES_MAX = 1 << 22, PATIENCE_SECONDS = 20 };
@@ -22,7 +24,7 @@ struct agent {
 static struct agent *agents;
 static int epoll, port, agent_count, requests_per_connection, request_size;
 static char *request;
-static bool uses_grpc;
+static bool uses_grpc, arrives_at_random;
 static SSL_CTX *context;
 
 static struct window {
@@ -93,7 +95,7 @@ static void finish(struct agent *agent, bool successful, bool closing) {
     agent->sent = agent->received = 0;
     window.owed--;
     if (--agent->owed) {
-        agent->scheduled += agent_count / window.rate;
+        if (!arrives_at_random) agent->scheduled += agent_count / window.rate;
         send_request(agent);
     } else if (!window.rate && successful && time < window.end) {
         schedule(agent, time);
@@ -143,17 +145,26 @@ static int ascending(const void *left, const void *right) {
     return (*(float *)left > *(float *)right) - (*(float *)left < *(float *)right);
 }
 
+static struct agent *random_agent(void) {
+    int index = lrand48() % agent_count;
+    for (int tried = 0; tried < agent_count && agents[index].owed; tried++) index = (index + 1) % agent_count;
+    return &agents[index];
+}
+
 static void run_window(double seconds, double rate) {
     static long next_agent;
     poll_agents(0);
-    double start = now();
+    double start = now(), due = start;
     window = (struct window){.rate = rate, .end = start + seconds};
     for (int index = 0; !rate && index < agent_count; index++) schedule(&agents[index], now());
     for (int started = 0; !stopped && started < seconds * rate; started++) {
-        double due = start + (started + drand48()) / rate;
+        // The earliest of the remaining arrivals, each of which is uniform in the rest of the window.
+        if (arrives_at_random) due += (window.end - due) * (1 - pow(drand48(), 1 / (seconds * rate - started)));
+        else due = start + (started + drand48()) / rate;
         do poll_agents(due - now());
         while (now() < due);
-        schedule(&agents[next_agent++ % agent_count], due);
+        bool all_have_sent = next_agent >= agent_count;
+        schedule(arrives_at_random && all_have_sent ? random_agent() : &agents[next_agent++ % agent_count], due);
     }
     stopped = 0;
     while (window.owed && now() < window.end + PATIENCE_SECONDS) poll_agents(0.1);
@@ -165,7 +176,7 @@ static void run_window(double seconds, double rate) {
 }
 
 int main(int argc, char **argv) {
-    require(argc == 8, "expected: PORT http|https AGENTS REQUESTS_PER_CONNECTION|0 BODY_BYTES HEAD http1|http2");
+    require(argc == 9, "expected: PORT http|https AGENTS REQUESTS_PER_CONNECTION|0 BODY_BYTES HEAD http1|http2 turns|random");
     signal(SIGPIPE, SIG_IGN);
     signal(SIGUSR1, stop);
     port = atoi(argv[1]);
@@ -176,6 +187,7 @@ int main(int argc, char **argv) {
     uses_grpc = !strcasecmp(argv[7], "http2");
     if (uses_grpc) grpc_prepare(argv[6], atoi(argv[5]));
     if (uses_grpc && context) SSL_CTX_set_alpn_protos(context, (const uint8_t *)"\2h2", 3);
+    arrives_at_random = !strcmp(argv[8], "random");
     srand48(getpid());
     agents = calloc(agent_count, sizeof *agents);
     require(agents && request_size > 0, "memory");

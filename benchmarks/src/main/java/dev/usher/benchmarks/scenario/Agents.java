@@ -36,7 +36,8 @@ final class Agents implements Contest.Entrant {
                         workload.requestsPerConnection(),
                         bytes,
                         head,
-                        workload.protocol())
+                        workload.protocol(),
+                        workload.random() ? "random" : "turns")
                 .map(Object::toString)
                 .toList();
         generator = ChildProcess.start(inputs.folder(), "agents-" + proxy.name(), core, command);
@@ -70,12 +71,17 @@ final class Agents implements Contest.Entrant {
 
     /// Waits for the end of the oldest window that was begun. The sample has no CPU time.
     Sample await() throws IOException {
-        var fields = generator.firstLine().split(" ", -1);
+        var fields = awaitLine().split(" ", -1);
         if (!fields[1].equals("0")) {
             throw new IOException(
                     proxy.name() + ": " + fields[1] + " failed requests (expected: 0) " + generator.errorOutput());
         }
         return new Sample(Long.parseLong(fields[0]), Double.parseDouble(fields[2]), 0, Double.parseDouble(fields[3]));
+    }
+
+    /// The same as the generator prints it, also if requests have failed.
+    String awaitLine() {
+        return generator.firstLine();
     }
 
     /// Ends a window at a fixed rate early.

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /// Starts gateways from one configuration file, and knows when they are ready. *Immutable.*
 record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
@@ -25,10 +26,13 @@ record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
 
     /// @param gatewayKeys come first in the section `gateway`, and end with a comma
     static GatewayLauncher configure(SharedInputs inputs, String gatewayKeys, String more) throws IOException {
+        return configure(inputs, text -> text.replace("gateway: {", "gateway: {" + gatewayKeys) + more);
+    }
+
+    static GatewayLauncher configure(SharedInputs inputs, UnaryOperator<String> change) throws IOException {
         var launcher = new GatewayLauncher(inputs, Candidate.USHER, HeldPorts.reserve(3));
-        var text = withAccessLog(UsherCandidate.configuration(inputs, launcher.ports))
-                .replace("gateway: {", "gateway: {" + gatewayKeys);
-        Files.writeString(Files.createDirectory(launcher.folder()).resolve("gateway.yaml"), text + more);
+        var text = change.apply(withAccessLog(UsherCandidate.configuration(inputs, launcher.ports)));
+        Files.writeString(Files.createDirectory(launcher.folder()).resolve("gateway.yaml"), text);
         return launcher;
     }
 
@@ -57,9 +61,14 @@ record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
 
     /// The lines that the access log has left out.
     double droppedLogLines() throws IOException {
+        return metric("usher_access_log_dropped");
+    }
+
+    /// The sum of the series that begin with `prefix`.
+    double metric(String prefix) throws IOException {
         return get("/metrics")
                 .lines()
-                .filter(line -> line.startsWith("usher_access_log_dropped"))
+                .filter(line -> line.startsWith(prefix))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }

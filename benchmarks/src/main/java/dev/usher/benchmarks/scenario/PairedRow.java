@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 /// The workloads of the scenario `paired`. Their rates leave room on one core for two gateways and their compilers.
 enum PairedRow {
+    IDLE(1, (folder, _) -> new PairedSilence(DeviceDirectors.start(folder), 0)),
+    SILENT_DEVICES(1, (folder, _) -> new PairedSilence(DeviceDirectors.start(folder), 5000)),
     SYSLOG_LF(300_000, devices(Kind.LF)),
     SYSLOG_OCTET(300_000, devices(Kind.OCTET_COUNTED)),
     SPOOL_HEALTHY(300_000, devices(Kind.HEALTHY_SPOOL)),

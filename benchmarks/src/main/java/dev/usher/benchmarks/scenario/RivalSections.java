@@ -1,6 +1,7 @@
 package dev.usher.benchmarks.scenario;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,11 +15,19 @@ final class RivalSections {
     private final Testbed testbed;
     private final TelemetryOptions options;
     private final RivalTables tables;
+    private final List<String> opponents;
+    private final Duration window;
 
     RivalSections(Testbed testbed, Findings findings) {
+        this(testbed, findings, OPPONENTS, Paired.WINDOW);
+    }
+
+    RivalSections(Testbed testbed, Findings findings, List<String> opponents, Duration window) {
+        this.opponents = opponents;
+        this.window = window;
         this.testbed = testbed;
         this.options = testbed.options();
-        this.tables = new RivalTables(findings, OPPONENTS);
+        this.tables = new RivalTables(findings, opponents);
     }
 
     void small() throws IOException, InterruptedException {
@@ -43,13 +52,17 @@ final class RivalSections {
     }
 
     private void compare(Workload usual, double target) throws IOException, InterruptedException {
+        compare(usual, target, testbed.warmTwins(options.lighten(usual)));
+    }
+
+    Samples compare(Workload usual, double target, List<Candidate> twins) throws IOException, InterruptedException {
         var workload = options.lighten(usual);
-        var twins = testbed.warmTwins(workload);
+
         var rivals = new ArrayList<ChildProcess>();
         try (var contest = new Contest(
                 testbed.connectedAgents(twins.getFirst(), workload),
                 testbed.connectedAgents(twins.getLast(), workload))) {
-            for (var name : OPPONENTS) {
+            for (var name : opponents) {
                 try {
                     var rival = testbed.rival(name, name, workload, Tuning.best(name, workload));
                     rivals.add(rival.proxyProcess());
@@ -63,12 +76,13 @@ final class RivalSections {
                     twins.stream().map(each -> each.proxyProcess().pid()).toList(),
                     options.warmUpSecondsMax());
             for (var round = 0; round < options.roundsOr(6); round++) {
-                contest.round(round, options.seconds(Paired.WINDOW.toMillis() / 1e3));
+                contest.round(round, options.seconds(window.toMillis() / 1e3));
                 testbed.emptyLogs();
             }
             testbed.requireWholeLogs();
             tables.addCpu(workload.title(), contest.samples(), target);
             tables.addLatency(workload.title(), contest.samples());
+            return contest.samples();
         } finally {
             rivals.forEach(ChildProcess::terminate);
             rivals.forEach(ChildProcess::close);

@@ -21,12 +21,15 @@ public final class Telemetry {
         }
     }
 
-    /// `start` and `memory` come before the shared gateways start. `loops` comes late, as its load at full speed may
+    /// `start`, `crash` and `memory` come before the shared gateways start. `loops` comes late, as its load at full
+    /// speed may
     /// be too much for an access log.
     private static final List<Section> SECTIONS = List.of(
             new Section("start", "A start without a predecessor", StartSections::start),
+            new Section("crash", "Datagrams during a cold start", ColdStartSection::run),
             new Section("memory", "Memory", StartSections::memory),
             new Section("udp", "Datagrams", UdpSection::run),
+            new Section("curve", "From light traffic to full speed", CurveSection::run),
             new Section("small", "Small requests", (testbed, out) -> new RivalSections(testbed, out).small()),
             new Section("large", "Large batches", (testbed, out) -> new RivalSections(testbed, out).large()),
             new Section("fleet", "A large fleet", (testbed, out) -> new RivalSections(testbed, out).largeFleet()),
@@ -114,6 +117,7 @@ public final class Telemetry {
                 "-o",
                 program,
                 "-lnghttp2",
+                "-lm",
                 "-lssl",
                 "-lcrypto");
         try (var gcc = ChildProcess.start(folder, "gcc", ChildProcess.ANY_CORE, command)) {

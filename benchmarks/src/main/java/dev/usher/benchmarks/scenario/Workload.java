@@ -4,7 +4,15 @@ package dev.usher.benchmarks.scenario;
 ///
 /// @param rate requests a second of all Agents together; with 0, each sends again when it has a response
 /// @param requestsPerConnection 0 for connections that stay open
-record Workload(HttpProtocol protocol, Transport transport, int kib, int agents, int rate, int requestsPerConnection) {
+/// @param random whether requests arrive independently of each other, and not in turns
+record Workload(
+        HttpProtocol protocol,
+        Transport transport,
+        int kib,
+        int agents,
+        int rate,
+        int requestsPerConnection,
+        boolean random) {
 
     static final Workload SMALL = http1(Transport.PLAIN, 1, 64);
     static final Workload MEDIUM = http1(Transport.TLS, 32, 64);
@@ -12,23 +20,27 @@ record Workload(HttpProtocol protocol, Transport transport, int kib, int agents,
     static final Workload LARGE_FLEET = http1(Transport.TLS, 8, 5000).at(2500);
 
     static Workload http1(Transport transport, int kib, int agents) {
-        return new Workload(HttpProtocol.HTTP1, transport, kib, agents, 0, 0);
+        return new Workload(HttpProtocol.HTTP1, transport, kib, agents, 0, 0, false);
     }
 
     static Workload grpc(int kib, int agents) {
-        return new Workload(HttpProtocol.HTTP2, Transport.TLS, kib, agents, 0, 0);
+        return new Workload(HttpProtocol.HTTP2, Transport.TLS, kib, agents, 0, 0, false);
     }
 
     Workload at(int perSecond) {
-        return new Workload(protocol, transport, kib, agents, perSecond, requestsPerConnection);
+        return new Workload(protocol, transport, kib, agents, perSecond, requestsPerConnection, random);
+    }
+
+    Workload atRandom(int perSecond) {
+        return new Workload(protocol, transport, kib, agents, perSecond, requestsPerConnection, true);
     }
 
     Workload onFewConnections() {
-        return new Workload(protocol, transport, kib, Math.min(agents, 64), rate, requestsPerConnection);
+        return new Workload(protocol, transport, kib, Math.min(agents, 64), rate, requestsPerConnection, random);
     }
 
     Workload over(Transport other) {
-        return new Workload(protocol, other, kib, agents, rate, requestsPerConnection);
+        return new Workload(protocol, other, kib, agents, rate, requestsPerConnection, random);
     }
 
     boolean isGrpc() {
@@ -36,7 +48,7 @@ record Workload(HttpProtocol protocol, Transport transport, int kib, int agents,
     }
 
     Workload reconnectingAfter(int requests) {
-        return new Workload(protocol, transport, kib, agents, rate, requests);
+        return new Workload(protocol, transport, kib, agents, rate, requests, random);
     }
 
     String title() {

@@ -27,12 +27,14 @@ class ScenariosIT {
         assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of())))
                 .isTrue();
 
-        for (var section : List.of("udp", "small", "large", "grpc", "fleet")) {
+        for (var section : List.of("udp", "curve", "small", "large", "grpc", "fleet")) {
             // Only Traefik, which the tests do not install, may be missing.
             assertThat(Files.readString(out.resolve(section + ".md")))
                     .contains("| Control |")
                     .doesNotContainPattern("(?m)^(haproxy|nginx|floor|control) failed");
         }
+        assertThat(Files.readString(out.resolve("curve.svg"))).contains(">full speed<");
+        assertThat(Files.readString(out.resolve("crash.md"))).contains("| SQLite |");
         assertThat(Files.readString(out.resolve("start.md"))).contains("| SQLite |");
         assertThat(Files.readString(out.resolve("replacement.md"))).contains("| CPU µs in the first minute |");
         assertThat(Files.readString(out.resolve("sizing.md"))).contains("| 1,000,000 |");

@@ -1,0 +1,18 @@
+package dev.usher.benchmarks.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LineChartTest {
+
+    @Test
+    void drawsValuesOnARoundScaleFromZero() {
+        var panel = new LineChart.Panel("a < b", List.of(new LineChart.Line("one", List.of(30.0, 15.0, 3.0))));
+
+        var svg = new LineChart("rate", List.of("1", "2", "3"), List.of(panel)).svg();
+
+        assertThat(svg).contains("M0,60 155,155 310,231'", ">0<", ">25<", ">30<", "a &lt; b");
+    }
+}
