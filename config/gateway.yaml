@@ -29,6 +29,8 @@ gateway:
   explain_history: 1000
   # How many threads relay traffic. 1..256. Default: one for each processor, as memory allows.
   # event_loops: 4
+  # Whether a busy event loop saves CPU time by pauses, which add up to 1 ms to each step of a request. Default: true.
+  event_loop_pauses: true
   # Whether it relays synthetic traffic for up to 2 s before it listens, so that its first requests are fast. Default: true.
   warm_up: true
   # When the gateway is overloaded, and answers a part of what its heaviest sources send with 503 and Retry-After.

@@ -54,6 +54,8 @@ compiler_flags() {
 
 gateway_flags() {
   compiler_flags
+  # By default, Java wakes four times a second to look for unused locks.
+  operator_sets -XX:AsyncDeflationInterval= || flags+=(-XX:AsyncDeflationInterval=5000)
   if large_machine; then
     # The cache and 32-bit references need a heap below 32 GiB.
     operator_sets "$largest_heap|$first_heap" || flags+=(-XX:ErgoHeapSizeLimit=28g)

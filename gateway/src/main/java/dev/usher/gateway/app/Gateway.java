@@ -96,7 +96,8 @@ final class Gateway {
         if (storeComponents != null) {
             stops.push(storeComponents::close);
         }
-        var vertx = EventLoopFactory.forDataPlane(configuration.gateway().eventLoops());
+        var vertx = EventLoopFactory.forDataPlane(
+                configuration.gateway().eventLoops(), configuration.gateway().eventLoopPauses());
         stops.push(() -> vertx.close().await());
         this.incidents = newIncidentLog(options, storeComponents, ticker);
         var adminBuilder = new AdminBuilder(context, incidents);

@@ -35,6 +35,7 @@ import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.health.HealthMonitor;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
 import dev.usher.gateway.data.loop.DataPlaneOptions;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ServerSockets;
@@ -102,7 +103,7 @@ public final class TestGateway implements AutoCloseable {
     TestGateway(TestGatewayOptions options) {
         this.options = options;
         this.ticker = options.ticker;
-        var transport = options.epoll ? ReadBatching.epoll() : NioIoHandler.newFactory();
+        var transport = options.epoll ? ReadBatching.epoll(true) : NioIoHandler.newFactory();
         this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor =
@@ -388,6 +389,10 @@ public final class TestGateway implements AutoCloseable {
     }
 
     /// Runs `task` on the one event loop, which is blocked meanwhile.
+    public int restingConnections() {
+        return resultOf(dataPlane.eventLoops().collect(EventLoopState::restingConnections, Integer::sum));
+    }
+
     public void runOnEventLoop(Runnable task) {
         eventLoops.next().execute(task);
     }

@@ -10,6 +10,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The first probe starts at once, later ones every `interval`, counted from start to start. After a
 /// failure of a target that is not down, the next probes follow without a pause until the threshold is
 /// reached; a target that is down is probed at `interval` again. At most one probe runs at a time, so there
-/// are never more virtual threads than targets. *Thread-safe: synchronized; probes and listener run outside
+/// are never more busy threads than targets. *Thread-safe: synchronized; probes and listener run outside
 /// the lock.*
 public final class PeriodicProbe implements RepeatedCheck {
 
@@ -26,6 +29,16 @@ public final class PeriodicProbe implements RepeatedCheck {
 
     /// Shared, as a limit of this machine concerns all targets.
     private static final LogThrottle LOCAL_LIMITS = new LogThrottle(Ticker.system());
+
+    /// A check that wakes an idle process costs a third less on a platform thread. Further checks get virtual ones.
+    private static final Executor FEW_THREADS = new ThreadPoolExecutor(
+            0,
+            4,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("probe-", 0).factory(),
+            (task, _) -> Thread.ofVirtual().name("probe").start(task));
 
     private final TimedProbe probe;
     private final ProbeIntervalAndThresholds schedule;
@@ -56,7 +69,7 @@ public final class PeriodicProbe implements RepeatedCheck {
         this.listener = listener;
     }
 
-    /// Starts to probe `target` on virtual threads.
+    /// Starts to probe `target` on other threads.
     public static PeriodicProbe start(
             ProbeTarget target,
             ProbeTimeouts timeouts,
@@ -84,7 +97,13 @@ public final class PeriodicProbe implements RepeatedCheck {
                 ticker,
                 timers);
         var name = "probe-" + target.host() + ":" + target.port();
-        Executor executor = task -> Thread.ofVirtual().name(name).start(task);
+        Executor executor = task -> {
+            if (keepsConnection.getAsBoolean()) {
+                Thread.ofVirtual().name(name).start(task);
+            } else {
+                FEW_THREADS.execute(task);
+            }
+        };
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
         periodicProbe.kept = kept;
         var host = HostLookup.of(target.host());

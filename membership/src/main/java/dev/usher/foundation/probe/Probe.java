@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// unless a [KeptConnection] wants the connection.
 ///
 /// It ends within its timeout, which covers all steps together, so a peer that sends single bytes slowly
-/// gains no time. It blocks, so call it on a virtual thread. *Thread-safe: its only state is the address
+/// gains no time. It blocks, so call it on a thread of its own. *Thread-safe: its only state is the address
 /// look-up and that connection.*
 public final class Probe {
 

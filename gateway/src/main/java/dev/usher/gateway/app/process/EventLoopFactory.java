@@ -19,14 +19,17 @@ public final class EventLoopFactory {
     private static final int CONNECTIONS_PER_DIRECTOR = 8192;
     private static final int WORKERS = 4;
 
+    /// This check of Vert.x only logs, and does not see the handlers of the data plane.
+    private static final long BLOCKED_THREAD_CHECK_MILLIS = 10_000;
+
     private EventLoopFactory() {}
 
     /// @param eventLoops null for one for each processor, as far as the memory allows
-    public static Vertx forDataPlane(@Nullable Integer eventLoops) {
+    public static Vertx forDataPlane(@Nullable Integer eventLoops, boolean pauses) {
         var transport = new ProvidedEpollTransport() {
             @Override
             public IoHandlerFactory ioHandlerFactory() {
-                return ReadBatching.epoll();
+                return ReadBatching.epoll(pauses);
             }
         };
         return transport.newVertx(options(
@@ -51,6 +54,7 @@ public final class EventLoopFactory {
     private static VertxOptions options(int eventLoops) {
         return new VertxOptions()
                 .setPreferNativeTransport(true)
+                .setBlockedThreadCheckInterval(BLOCKED_THREAD_CHECK_MILLIS)
                 .setEventLoopPoolSize(eventLoops)
                 .setWorkerPoolSize(WORKERS)
                 .setInternalBlockingPoolSize(WORKERS);

@@ -48,7 +48,7 @@ public final class CertificateReloader implements AutoCloseable {
     private final GatewayMeters meters;
 
     /// With the fingerprints of the files at the last check; none while they must be activated again.
-    private final Map<WatchedCertificates, Map<Path, String>> watched = new LinkedHashMap<>();
+    private final Map<WatchedCertificates, Map<Path, Object>> watched = new LinkedHashMap<>();
 
     /// Why the files of some are not in use.
     private final Map<WatchedCertificates, String> unusable = new ConcurrentHashMap<>();
@@ -95,7 +95,7 @@ public final class CertificateReloader implements AutoCloseable {
         return unusable.values().stream().sorted().toList();
     }
 
-    private Map<Path, String> reloadIfChanged(WatchedCertificates entry, Map<Path, String> lastFingerprints) {
+    private Map<Path, Object> reloadIfChanged(WatchedCertificates entry, Map<Path, Object> lastFingerprints) {
         var fingerprints = ConfigurationFileWatcher.fingerprints(entry.certificates.files());
         if (fingerprints.equals(lastFingerprints)) {
             return fingerprints;

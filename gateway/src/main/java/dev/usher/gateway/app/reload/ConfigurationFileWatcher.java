@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,10 +27,10 @@ public final class ConfigurationFileWatcher {
 
     private final Path file;
     private Map<Path, Long> contents;
-    private Map<Path, String> lastFingerprints = Map.of();
+    private Map<Path, Object> lastFingerprints = Map.of();
     /// Fingerprints that belong to `contents`; empty when the files may have been written while they were
     /// read.
-    private Map<Path, String> contentFingerprints = Map.of();
+    private Map<Path, Object> contentFingerprints = Map.of();
 
     public ConfigurationFileWatcher(Path file) {
         this.file = file.toAbsolutePath();
@@ -63,17 +63,16 @@ public final class ConfigurationFileWatcher {
 
     /// Fingerprints files by modification time, size and inode, to detect that one was written, replaced,
     /// or reached through another link.
-    static Map<Path, String> fingerprints(Collection<Path> files) {
-        var fingerprints = new HashMap<Path, String>();
+    static Map<Path, Object> fingerprints(Collection<Path> files) {
+        var fingerprints = new HashMap<Path, Object>();
         files.forEach(file -> fingerprints.put(file, fingerprint(file)));
         return fingerprints;
     }
 
-    private static String fingerprint(Path file) {
+    private static Object fingerprint(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " "
-                    + attributes.fileKey();
+            return Arrays.asList(attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
         } catch (IOException _) {
             return "missing";
         }

@@ -5,6 +5,7 @@ import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.LoadedConfig;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.app.process.AlignedTimers;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
@@ -66,7 +67,7 @@ public final class ConfigurationReloader implements AutoCloseable {
 
     /// Starts checking the file for changes.
     public void start() {
-        Timers.on(thread).every(CHECK_INTERVAL, () -> {
+        new AlignedTimers(Timers.on(thread), ticker).every(CHECK_INTERVAL, () -> {
             if (watcher.hasChanged()) {
                 reload();
             }

@@ -102,8 +102,10 @@ public final class ListenerChange {
     /// @throws IOException naming the listener that could not be bound; then everything is as before
     void bind() throws IOException {
         // Those that interrupt another come last, so that a mistake elsewhere interrupts nothing.
+        // UDP follows TCP, as its buffers fill from the bind on.
         var added = planned.stream()
                 .filter(listener -> listener.kept == null)
+                .sorted(Comparator.comparing(listener -> isUdp(listener.settings)))
                 .sorted(Comparator.comparing(listener -> findEnding(old -> isInTheWay(old, listener.settings)) != null))
                 .toList();
         boolean bound = false;

@@ -59,7 +59,7 @@ final class WarmUpDataPlane implements AutoCloseable {
     final NettyResources netty;
 
     private final Ticker ticker;
-    private final Vertx vertx = EventLoopFactory.forDataPlane(1);
+    private final Vertx vertx = EventLoopFactory.forDataPlane(1, true);
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final DirectorStateRegistry directors = new DirectorStateRegistry();
     private final Deque<Runnable> stops = new ArrayDeque<>();

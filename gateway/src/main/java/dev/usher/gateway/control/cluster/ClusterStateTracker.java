@@ -249,6 +249,16 @@ public final class ClusterStateTracker {
         return state.directors(cluster, sidecars, ticker.nanos());
     }
 
+    /// Whether a roster has an entry, which grows old without a notification.
+    public boolean hasRosterEntries() {
+        for (var roster : state.rosters().values()) {
+            if (!roster.entries().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Whether the roster of a cluster is connected, or one of its sidecars has a control stream here.
     public boolean hasSidecars(ClusterSidecars cluster) {
         var roster = state.rosters().get(cluster.name());

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.publish;
 
+import dev.usher.foundation.time.OnDemandTask;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
@@ -30,6 +31,7 @@ public final class SnapshotPublisher {
     private ConfigurationSnapshot config = new ConfigurationSnapshot(0, Map.of(), Map.of(), false);
     private boolean changingStates;
     private @Nullable LeavingDirectors leaving;
+    private @Nullable OnDemandTask whileLeaving;
 
     public SnapshotPublisher(ClusterStateTracker clusterStates, SnapshotHolder snapshots) {
         this.clusterStates = clusterStates;
@@ -40,19 +42,20 @@ public final class SnapshotPublisher {
     /// reports that a sidecar's roster entry has become too old to count.
     public Timers.ScheduledTask start(Timers timers) {
         clusterStates.onChanged(this::publish);
-        return timers.every(CHECK_INTERVAL, this::publish);
+        return timers.every(CHECK_INTERVAL, () -> {
+            if (clusterStates.hasRosterEntries()) {
+                publish();
+            }
+        });
     }
 
     /// Drains the Directors that are removed from a pool from now on.
-    public synchronized Timers.ScheduledTask drainRemoved(LeavingDirectors directors, Timers timers) {
+    public synchronized void drainRemoved(LeavingDirectors directors, Timers timers) {
         leaving = directors;
-        return timers.every(LEAVING_INTERVAL, this::publishWhileLeaving);
-    }
-
-    private synchronized void publishWhileLeaving() {
-        if (leaving != null && !leaving.isEmpty()) {
+        whileLeaving = new OnDemandTask(timers, LEAVING_INTERVAL, () -> {
             publish();
-        }
+            return false;
+        });
     }
 
     /// Replaces the configuration and the clusters' states together: nothing is published between the two, or
@@ -81,6 +84,9 @@ public final class SnapshotPublisher {
         if (leaving != null) {
             leaving.retain(next.clusters().keySet());
             clusterStates.pools().setLeaving(leaving.describe());
+            if (whileLeaving != null && !leaving.isEmpty()) {
+                whileLeaving.request();
+            }
         }
         if (next.version() != current.version()) {
             snapshots.publish(before -> next);

@@ -25,8 +25,7 @@ public final class SnapshotHolder {
         subscribers.forEach(subscriber -> subscriber.accept(next));
     }
 
-    /// Calls `subscriber` with each new snapshot from now on, on the publishing thread; it must not block. Event
-    /// loops do not subscribe: they compare [#current] with what they have applied.
+    /// Calls `subscriber` with each new snapshot from now on, on the publishing thread; it must not block.
     public void onPublished(Consumer<ConfigurationSnapshot> subscriber) {
         subscribers.add(subscriber);
     }

@@ -84,6 +84,11 @@ public final class SyslogBacklogs {
         return all.stream().anyMatch(backlog -> backlog.overflow.isDurable() && !backlog.overflow.hasRoom(backlog));
     }
 
+    /// Whether every message has its receipt.
+    public boolean isEmpty() {
+        return all.stream().allMatch(SyslogBacklog::isEmpty);
+    }
+
     public boolean isIdle() {
         return all.stream().allMatch(SyslogBacklog::isIdle);
     }

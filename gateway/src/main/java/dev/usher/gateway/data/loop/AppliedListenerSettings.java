@@ -32,8 +32,7 @@ public record AppliedListenerSettings(
     }
 
     /// Null if clients are not asked for a certificate.
-    @Nullable
-    ClientCertificateVerifier clientVerifier() {
+    public @Nullable ClientCertificateVerifier clientVerifier() {
         return certificates == null ? null : certificates.clientVerifier();
     }
 }

@@ -37,6 +37,16 @@ public interface RelayGroup {
     /// What was decided about each connection or session.
     Stream<DecisionRecord> liveRecords();
 
+    /// How many of its connections need no periodic run now.
+    default int resting() {
+        return 0;
+    }
+
+    /// Whether it needs no periodic run until it calls [EventLoopState#wake].
+    default boolean isIdle() {
+        return false;
+    }
+
     /// Whether it has finished for good, and needs no more calls.
     default boolean hasEnded() {
         return false;

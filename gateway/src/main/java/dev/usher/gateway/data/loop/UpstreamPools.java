@@ -88,6 +88,10 @@ public final class UpstreamPools {
             return unusualRequest ? unusualHttp2 : http2;
         }
 
+        private int connections() {
+            return http1.connections() + http2.connections() + unusualHttp2.connections();
+        }
+
         private void forEach(Consumer<UpstreamConnectionPool> action) {
             action.accept(http1);
             action.accept(http2);
@@ -167,10 +171,14 @@ public final class UpstreamPools {
         });
     }
 
+    boolean hasConnections() {
+        return pools.values().stream().anyMatch(pool -> pool.connections() > 0);
+    }
+
     /// Adds the open connections, and the latencies since the previous call.
     void addTo(TrafficSample sample) {
         pools.forEach((key, pool) -> {
-            int connections = pool.http1.connections() + pool.http2.connections() + pool.unusualHttp2.connections();
+            int connections = pool.connections();
             if (connections > 0 || !pool.latency.isEmpty()) {
                 var measured = sample.of(key.director);
                 measured.connections += connections;

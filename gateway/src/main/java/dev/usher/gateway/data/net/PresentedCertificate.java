@@ -4,6 +4,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateRevokedException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -79,6 +80,11 @@ public final class PresentedCertificate {
             problem = "an authority of the client certificate has expired";
         }
         return problem;
+    }
+
+    /// Until when [#check] gives the same result for the same verifier.
+    public long validUntilMillis() {
+        return Math.min(notAfterMillis, TimeUnit.SECONDS.toMillis(authoritiesNotAfterSeconds));
     }
 
     /// What the last [#check] has found.

@@ -19,19 +19,16 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Access log whose entries are queued, and written in batches by a thread of its own.
 ///
-/// While entries arrive, the thread polls the queue every 5 to 25 ms, so that event loops need not wake it each
-/// time; after a second without entries it sleeps until one wakes it. *Thread-safe:* a lock-free queue
-/// between writers and thread, and a flag that says whether it sleeps.
+/// While entries arrive, the thread writes every 250 ms, or when a batch is full; after a second without entries it
+/// sleeps until the next. *Thread-safe:* a lock-free queue between writers and thread, and a number that says when to
+/// wake it.
 final class AsynchronousAccessLog implements AccessLog {
 
     private static final Logger LOG = System.getLogger(AsynchronousAccessLog.class.getName());
-    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long SLOW_POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-
-    /// After a smaller batch the thread polls slowly: waking it costs more than writing these lines.
-    private static final int BUSY_BATCH = 256;
-
-    private static final int IDLE_POLLS_MAX = 40;
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int BATCHES_PER_QUEUE = 16;
+    private static final int IDLE_POLLS_MAX = 4;
+    private static final int AWAKE = 0;
 
     /// Default limit of entries that wait to be written.
     static final int QUEUE_CAPACITY = 8192;
@@ -47,7 +44,11 @@ final class AsynchronousAccessLog implements AccessLog {
     private final AtomicLong reportedDrops = new AtomicLong();
     private final Thread thread =
             Thread.ofPlatform().daemon().name("access-log").unstarted(this::writeUntilClosed);
-    private volatile boolean asleep;
+    private final int batch;
+
+    /// At how many entries a writer wakes the thread.
+    private volatile int wakeAt = AWAKE;
+
     private volatile boolean closing;
     private volatile long linesBeingWritten;
     private boolean failing;
@@ -67,6 +68,7 @@ final class AsynchronousAccessLog implements AccessLog {
     /// @param capacity limit of entries that wait to be written, a power of two
     AsynchronousAccessLog(Sink sink, Format format, int capacity) {
         this.sink = sink;
+        this.batch = Math.max(1, capacity / BATCHES_PER_QUEUE);
         this.queue = PlatformDependent.newFixedMpscQueue(capacity);
         this.formatter = AccessLogFormatter.of(format);
         thread.start();
@@ -81,8 +83,9 @@ final class AsynchronousAccessLog implements AccessLog {
             dropped.increment();
             return;
         }
-        if (asleep) {
-            asleep = false;
+        int wanted = wakeAt;
+        if (wanted != AWAKE && queue.size() >= wanted) {
+            wakeAt = AWAKE;
             LockSupport.unpark(thread);
         }
     }
@@ -126,7 +129,7 @@ final class AsynchronousAccessLog implements AccessLog {
             if (hasDropsToReport()) {
                 dropReports.log(_ -> reportDrops(dropped.sum()));
             }
-            waitForEntries(idlePolls, written < BUSY_BATCH ? SLOW_POLL_INTERVAL_NANOS : POLL_INTERVAL_NANOS);
+            waitForEntries(idlePolls);
         }
     }
 
@@ -140,18 +143,20 @@ final class AsynchronousAccessLog implements AccessLog {
     }
 
     /// Waits a little, so that the next batch is worth writing; after an idle second until an entry is queued.
-    private void waitForEntries(int idlePolls, long intervalNanos) {
+    private void waitForEntries(int idlePolls) {
         if (idlePolls < IDLE_POLLS_MAX) {
-            LockSupport.parkNanos(this, intervalNanos);
+            wakeAt = batch;
+            LockSupport.parkNanos(this, POLL_INTERVAL_NANOS);
+            wakeAt = AWAKE;
             return;
         }
         addSuppressedCounts();
         flush();
-        asleep = true;
+        wakeAt = 1;
         if (queue.isEmpty() && !rateLimiter.hasSuppressed() && !closing) {
             LockSupport.park(this);
         }
-        asleep = false;
+        wakeAt = AWAKE;
     }
 
     /// Writes all queued entries.

@@ -27,6 +27,7 @@ import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an HTTP request, a TCP connection or a UDP source is allowed, and whether it still is later. It has
@@ -259,6 +260,19 @@ public final class Authoriser implements RequestAuthoriser {
             return RejectionCause.CLIENT_CERTIFICATE_INVALID;
         }
         return isHttp && hasUnlistedProxy() ? RejectionCause.LISTENER_CHANGED : null;
+    }
+
+    /// For how long time alone does not change [#expiry].
+    public long nanosUntilExpiry(AuthenticatedExchange exchange, long nowMillis) {
+        if (jwts != null) {
+            // Its issuer can withdraw a key without a snapshot.
+            return 0;
+        }
+        var token = exchange.token();
+        long untilMillis = Math.min(
+                token == null ? Long.MAX_VALUE : token.expiresAtMillis(),
+                connection == null ? Long.MAX_VALUE : connection.certificate().validUntilMillis());
+        return TimeUnit.MILLISECONDS.toNanos(untilMillis - nowMillis);
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class HttpPipeline {
         eventLoop.execute(() -> readProxyHeader(listener, channel, connection -> {
             var state = loops.stateOf(channel.eventLoop());
             var settings = connection.setup().settings();
+            state.wake();
             // 3. TLS ends here, with the client's certificate if one is asked for.
             terminateTls(connection, channel, state);
             // 4. Each request passes route, the cluster's allow-list and token.

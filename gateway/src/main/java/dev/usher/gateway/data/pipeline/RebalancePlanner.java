@@ -99,6 +99,11 @@ public final class RebalancePlanner<D> {
         return passesLeft > 0 && !draining && now - nextPassNanos >= 0;
     }
 
+    /// Whether [#observe] changes nothing as long as all Directors stay in rotation.
+    boolean isSettled() {
+        return passesLeft == 0 && directors.values().stream().allMatch(presence -> presence.settled);
+    }
+
     /// The moves to make now.
     public List<Move<D>> step(Function<D, StreamLoad> loads, RebalanceSettings settings, long now) {
         if (planned.isEmpty()) {

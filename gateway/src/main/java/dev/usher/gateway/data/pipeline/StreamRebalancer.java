@@ -58,7 +58,9 @@ public final class StreamRebalancer {
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private long periods;
+    private long countedVersion = -1;
     private boolean hasStreams;
+    private boolean settled;
 
     /// Of the snapshot at the last observation, if all Directors were in rotation and no step was due; else -1.
     private long steadyVersion = -1;
@@ -122,13 +124,10 @@ public final class StreamRebalancer {
         var snapshot = shared.snapshots().current();
         targets.expire(now - RebalancePlanner.RECONNECT_NANOS);
         periods++;
-        if (periods % PERIODS_PER_COUNT != 0 && isSteady(snapshot)) {
-            return;
-        }
-        var due = observe(snapshot, now);
-        boolean allInRotation =
-                observed.values().stream().noneMatch(service -> service.inRotation.containsValue(false));
-        steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
+        boolean countIsDue = periods % PERIODS_PER_COUNT == 0;
+        boolean steady = (settled || !hasStreams && !countIsDue) && isSteady(snapshot);
+        var due = steady ? Set.<ServiceKey>of() : observe(snapshot, now);
+
         var count = counting;
         if (count != null && count.isDone()) {
             counting = null;
@@ -136,15 +135,20 @@ public final class StreamRebalancer {
                 onCounted(count.join(), due, now);
             }
         }
-        if (counting == null && (!due.isEmpty() || periods % PERIODS_PER_COUNT == 0)) {
+        if (counting == null && (!due.isEmpty() || countIsDue && mayCountDiffer(snapshot))) {
+            countedVersion = snapshot.version();
             // Queued behind the moves, so that no stream is picked twice.
             counting = loops.collectAll(this::count);
         }
     }
 
-    /// Whether there is no stream to move and no change to take note of.
+    private boolean mayCountDiffer(ConfigurationSnapshot snapshot) {
+        return hasStreams || snapshot.version() != countedVersion || !loops.areAllResting();
+    }
+
+    /// Whether there is no change to take note of.
     private boolean isSteady(ConfigurationSnapshot snapshot) {
-        if (hasStreams || counting != null || !requests.isEmpty() || snapshot.version() != steadyVersion) {
+        if (!requests.isEmpty() || snapshot.version() != steadyVersion) {
             return false;
         }
         for (var director : shared.directorStates().all()) {
@@ -183,6 +187,9 @@ public final class StreamRebalancer {
         }
         planners = next;
         observed = states;
+        boolean allInRotation = states.values().stream().noneMatch(service -> service.inRotation.containsValue(false));
+        steadyVersion = allInRotation && due.isEmpty() ? snapshot.version() : -1;
+        settled = next.values().stream().allMatch(RebalancePlanner::isSettled);
         return due;
     }
 

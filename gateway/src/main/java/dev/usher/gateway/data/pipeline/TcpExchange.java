@@ -16,6 +16,7 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
@@ -63,6 +64,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private final long startedNanos;
     private AuthenticatedExchange authenticated;
     private SyslogCopyQueue.@Nullable Connection copy;
+    private RestingExchanges.@Nullable Rest rest;
     private boolean established;
     private boolean refused;
     private boolean ended;
@@ -209,6 +211,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
         if (client.connection().isThrottled()) {
             meterToken(0, nowNanos);
         }
+        var verifier = listener.setup().clientVerifier();
         var expiry = refused ? null : authoriser.expiry(authenticated, nowMillis);
         if (expiry != null) {
             refuse(expiry, authoriser.detail(expiry));
@@ -222,8 +225,31 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             relay.runPeriodicTasks(nowNanos);
             if (!ended && listener.isClosed()) {
                 relay.finish(RejectionCause.LISTENER_CHANGED);
+            } else if (!ended && !client.connection().isThrottled()) {
+                long nanos = Math.min(relay.restNanos(nowNanos), authoriser.nanosUntilExpiry(authenticated, nowMillis));
+                if (nanos >= TcpRelay.QUIET_NANOS) {
+                    registry.awake.remove(this);
+                    rest = registry.resting.add(this, nowNanos + nanos, verifier);
+                }
             }
         }
+    }
+
+    @Override
+    public void wake() {
+        if (rest != null) {
+            registry.resting.remove(rest);
+            rest = null;
+            if (!ended) {
+                registry.awake.add(this);
+                relay.onWoken(ticker.nanos());
+            }
+        }
+    }
+
+    @Override
+    public TimeoutClock clock() {
+        return registry.clock;
     }
 
     void tally() {
@@ -284,6 +310,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
 
     /// Closes the connection, as it is not allowed.
     void refuse(RejectionCause cause, @Nullable String detail) {
+        wake();
         refused = true;
         refusalDetail = detail;
         relay.refuse(cause);
@@ -426,6 +453,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             @Nullable DirectorRuntimeState director,
             int retries) {
         ended = true;
+        wake();
         updateCopy();
         closeConnection(cause);
         registry.remove(this);

@@ -3,14 +3,18 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -23,6 +27,12 @@ final class TcpExchangeRegistry implements RelayGroup {
     final CopyQueues<SyslogCopyQueue> copies;
 
     final OpenFileBudget openFiles;
+    final TimeoutClock clock;
+    final RestingExchanges resting = new RestingExchanges();
+
+    /// Those that do not rest.
+    final Set<TcpExchange> awake = new LinkedHashSet<>();
+
     private final Ticker ticker;
     private final Map<TcpPeer, TcpExchange> byConnection = new LinkedHashMap<>();
     private boolean finishing;
@@ -30,15 +40,18 @@ final class TcpExchangeRegistry implements RelayGroup {
     TcpExchangeRegistry(Ticker ticker, OpenFileBudget openFiles) {
         this.copies = new CopyQueues<>(key -> new SyslogCopyQueue(key, openFiles));
         this.ticker = ticker;
+        this.clock = new TimeoutClock(ticker.nanos());
         this.openFiles = openFiles;
     }
 
     void add(TcpExchange exchange) {
         byConnection.put(exchange.client.connection(), exchange);
+        awake.add(exchange);
     }
 
     void remove(TcpExchange exchange) {
         byConnection.remove(exchange.client.connection());
+        awake.remove(exchange);
     }
 
     @Nullable
@@ -46,9 +59,16 @@ final class TcpExchangeRegistry implements RelayGroup {
         return byConnection.get(connection);
     }
 
+    private void wakeEach(Consumer<TcpExchange> action) {
+        forEach(byConnection.values(), exchange -> {
+            exchange.wake();
+            action.accept(exchange);
+        });
+    }
+
     /// Calls `action` with each exchange, which may end meanwhile. An error ends only the exchange that caused it.
-    private void forEach(Consumer<TcpExchange> action) {
-        for (var exchange : List.copyOf(byConnection.values())) {
+    private static void forEach(Collection<TcpExchange> exchanges, Consumer<TcpExchange> action) {
+        for (var exchange : List.copyOf(exchanges)) {
             try {
                 if (!exchange.hasEnded()) {
                     action.accept(exchange);
@@ -61,8 +81,13 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
+        clock.tick(nowNanos);
+        if (isIdle()) {
+            return;
+        }
         long nowMillis = ticker.epochMillis();
-        forEach(exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
+        forEach(resting.due(ticker.nanos(), nowMillis), TcpExchange::wake);
+        forEach(awake, exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
         if (finishing) {
             // Also finishes connections that were authorised after the shutdown began.
             finish();
@@ -71,26 +96,26 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     @Override
     public void reauthorise() {
-        forEach(TcpExchange::reauthorise);
+        wakeEach(TcpExchange::reauthorise);
     }
 
     @Override
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         var count = new AtomicInteger();
-        forEach(exchange -> count.addAndGet(exchange.relay.cut(director, cause) ? 1 : 0));
+        wakeEach(exchange -> count.addAndGet(exchange.relay.cut(director, cause) ? 1 : 0));
         return count.get();
     }
 
     @Override
     public void finish() {
         finishing = true;
-        forEach(exchange -> exchange.relay.finish(RejectionCause.SHUTTING_DOWN));
+        wakeEach(exchange -> exchange.relay.finish(RejectionCause.SHUTTING_DOWN));
     }
 
     @Override
     public int cutAll(RejectionCause cause) {
         int count = inFlight();
-        forEach(exchange -> exchange.relay.abort(cause));
+        wakeEach(exchange -> exchange.relay.abort(cause));
         return count;
     }
 
@@ -106,11 +131,21 @@ final class TcpExchangeRegistry implements RelayGroup {
 
     @Override
     public void forEachTcpRelay(BiConsumer<AuthenticatedExchange, TcpRelay> action) {
-        forEach(exchange -> action.accept(exchange.authenticated(), exchange.relay));
+        forEach(byConnection.values(), exchange -> action.accept(exchange.authenticated(), exchange.relay));
     }
 
     @Override
     public void tally() {
-        forEach(TcpExchange::tally);
+        forEach(awake, TcpExchange::tally);
+    }
+
+    @Override
+    public boolean isIdle() {
+        return byConnection.isEmpty();
+    }
+
+    @Override
+    public int resting() {
+        return byConnection.size() - awake.size();
     }
 }

@@ -234,7 +234,7 @@ public final class DataPlane {
         return collect(false, true);
     }
 
-    EventLoops eventLoops() {
+    public EventLoops eventLoops() {
         return loops;
     }
 

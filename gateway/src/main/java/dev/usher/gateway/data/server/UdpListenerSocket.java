@@ -8,6 +8,7 @@ import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.pipeline.OpenFileBudget;
 import dev.usher.gateway.data.pipeline.UdpSocketPipeline;
 import dev.usher.gateway.data.relay.datagram.EpollUdpSocket;
+import dev.usher.gateway.data.relay.datagram.MessageVector;
 import dev.usher.gateway.data.relay.datagram.PortableUdpSocket;
 import dev.usher.gateway.data.relay.datagram.SourceSteering;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
@@ -70,6 +71,7 @@ final class UdpListenerSocket implements ListenerSocket {
             return new UdpListenerSocket(
                     listener, resources, List.of(PortableUdpSocket.listen(local, bufferBytes(listener))), false);
         }
+        MessageVector.prepareCalls();
         var descriptors = netty.serverSockets().takeUdp(address);
         int bufferBytes = bufferBytes(listener);
         if (!descriptors.isEmpty()) {

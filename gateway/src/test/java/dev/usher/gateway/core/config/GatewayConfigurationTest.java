@@ -115,6 +115,7 @@ class GatewayConfigurationTest {
                         1_000,
                         null,
                         true,
+                        true,
                         Duration.ofMinutes(1)));
         assertThat(configuration.metricsAddress()).isEqualTo(new HostAndPort("127.0.0.1", 9464));
         assertThat(configuration.log().format()).isEqualTo(LogSettings.Format.TEXT);

@@ -132,6 +132,7 @@ class ListenerCertificatesIT {
             assertThat(client.get("/").status()).isEqualTo(200);
             client.send(UPLOAD);
 
+            ConnectionFaults.await("it rests", () -> protocol.equals("http") || gateway.restingConnections() == 1);
             TestCertificates.write(authorityFile, next.caPem());
             TestCertificates.write(listFile, next.revocationList());
             gateway.reloadCertificates();

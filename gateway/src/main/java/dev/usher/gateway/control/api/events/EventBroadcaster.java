@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.api.events;
 
+import dev.usher.foundation.time.OnDemandTask;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.api.operation.ProblemException;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,6 @@ public final class EventBroadcaster implements AutoCloseable {
     public static final int USER_STREAMS_MAX = 16;
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
-    private static final int INTERVALS_PER_SECOND = 5;
     private static final int FEW_CLUSTERS = 20;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
@@ -43,11 +42,11 @@ public final class EventBroadcaster implements AutoCloseable {
     private final EventStreamDependencies dependencies;
     final EventReplayBuffer replayBuffer;
     final Set<ServerSentEventStream> streams = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean checkRequested = new AtomicBoolean();
+    private volatile @Nullable OnDemandTask requestedCheck;
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
     private volatile @Nullable InventoryConditions lastConditions;
     private volatile boolean conditionsRead;
-    private int intervals;
+    private int seconds;
     private volatile boolean closed;
 
     /// An API user who opens an event stream.
@@ -70,12 +69,15 @@ public final class EventBroadcaster implements AutoCloseable {
     /// Starts to detect changes.
     public void start(Timers timers) {
         lastState = currentState();
+        requestedCheck = new OnDemandTask(timers, CHECK_INTERVAL, () -> {
+            checkForChanges();
+            return false;
+        });
         dependencies.clusterStates().onChanged(this::scheduleCheck);
         dependencies.snapshots().onPublished(_ -> scheduleCheck());
-        timers.every(CHECK_INTERVAL, this::checkForChanges);
         timers.every(REAUTHENTICATION_INTERVAL, this::reauthenticateAll);
         timers.every(HEARTBEAT_INTERVAL, this::sendHeartbeats);
-        timers.every(TICK_INTERVAL, () -> streams.forEach(ServerSentEventStream::sendTick));
+        timers.every(TICK_INTERVAL, this::onSecond);
         var stored = dependencies.storeAccess();
         if (stored != null) {
             var activityLog = new ActivityLogWatcher(stored.store(), replayBuffer, this::notifyStreams);
@@ -92,7 +94,10 @@ public final class EventBroadcaster implements AutoCloseable {
 
     /// Schedules a comparison within 200 ms, as something may have changed.
     public void scheduleCheck() {
-        checkRequested.set(true);
+        var check = requestedCheck;
+        if (check != null) {
+            check.request();
+        }
     }
 
     /// Answers `request` with a stream of the events that `subscriber` may see. Called on `eventLoop`,
@@ -124,10 +129,14 @@ public final class EventBroadcaster implements AutoCloseable {
         return streams.size() < STREAMS_MAX && ofUser < USER_STREAMS_MAX && streams.add(stream);
     }
 
-    private void checkForChanges() {
-        if (!checkRequested.getAndSet(false) && ++intervals % (INTERVALS_PER_SECOND * secondsBetweenChecks()) != 0) {
-            return;
+    private void onSecond() {
+        if (++seconds % secondsBetweenChecks() == 0) {
+            checkForChanges();
         }
+        streams.forEach(ServerSentEventStream::sendTick);
+    }
+
+    private void checkForChanges() {
         conditionsRead = false;
         var previous = lastState;
         lastState = currentState();

@@ -26,6 +26,7 @@ public record GatewayProcessSettings(
         LoadSheddingSettings loadShedding,
         int explainHistory,
         @Nullable Integer eventLoops,
+        boolean eventLoopPauses,
         boolean warmUp,
         Duration warmUpLimit) {
 
@@ -64,6 +65,9 @@ public record GatewayProcessSettings(
                     .defaultNote("one for each processor, as memory allows")
                     .doc("How many threads relay traffic. A UDP listener keeps its number of sockets in a takeover,"
                             + " so it uses additional event loops only after a restart."),
+            bool("event_loop_pauses", true)
+                    .doc("Whether an event loop with at least 1,500 requests a second saves CPU time by pauses, which"
+                            + " add up to 1 ms to each step of a request."),
             bool("warm_up", true)
                     .doc("Whether a new process relays synthetic traffic before it takes over, or while the gateways"
                             + " at `USHER_WARM_UP_PEER` serve, so that its first requests are fast."

@@ -25,6 +25,7 @@ public final class ConnectionOrder {
         var line = lines.computeIfAbsent(source, _ -> new LinkedHashSet<>());
         if (!line.isEmpty()) {
             line.getLast().followed = true;
+            line.getLast().onFollowed.run();
             place.waits = true;
         }
         line.add(place);
@@ -49,6 +50,7 @@ public final class ConnectionOrder {
         private volatile boolean waits;
         private volatile boolean followed;
         private volatile @Nullable Runnable wake;
+        private volatile Runnable onFollowed = () -> {};
         private int overlap;
 
         private Place(IpAddress source) {
@@ -62,13 +64,23 @@ public final class ConnectionOrder {
             wake = onFirst;
         }
 
+        /// @param action runs on any thread when a later connection begins to wait
+        public void whenFollowed(Runnable action) {
+            onFollowed = action;
+        }
+
+        /// Whether a later connection depends on calls of [#onStillOpen].
+        public boolean isAwaited() {
+            return followed && overlap < OVERLAP_MAX;
+        }
+
         public boolean waits() {
             return waits;
         }
 
         /// To be called with each periodic run while the connection is open and the spool has room.
         public void onStillOpen(boolean isRead, boolean isSilent) {
-            if (followed && overlap < OVERLAP_MAX) {
+            if (isAwaited()) {
                 int whileRead = isSilent ? OVERLAP_WHILE_SILENT : OVERLAP_WHILE_READ;
                 overlap += isRead ? whileRead : 1;
                 if (overlap >= OVERLAP_MAX) {

@@ -5,18 +5,24 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.foundation.time.Timers.ScheduledTask;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/// Runs the tasks that are due within the same 100 ms together, at the start of that time, as waking threads costs
-/// about as much as a health check. No task runs later for it, and short delays stay exact. *Thread-safe.*
-record BatchingTimers(Timers timers, Ticker ticker) implements Timers {
+/// Runs tasks up to 100 ms early, so that repeated ones meet at the multiples of `step`: a health check that follows
+/// another costs far less than one that wakes the process. No task runs later, and short delays stay exact.
+/// *Thread-safe.*
+record BatchingTimers(Timers timers, Ticker ticker, Supplier<Duration> step) implements Timers {
 
-    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final Duration EARLY_MAX = Duration.ofMillis(100);
     private static final long DELAY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(250);
 
     @Override
     public ScheduledTask after(Duration delay, Runnable task) {
         long nanos = delay.toNanos();
-        long earlyNanos = nanos < DELAY_NANOS_MIN ? 0 : Math.floorMod(ticker.nanos() + nanos, BATCH_NANOS);
+        long earlyNanos = nanos < DELAY_NANOS_MIN
+                ? 0
+                : Math.min(
+                        EARLY_MAX.toNanos(),
+                        Math.floorMod(ticker.nanos() + nanos, step.get().toNanos()));
         return timers.after(delay.minusNanos(earlyNanos), task);
     }
 

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.director.health;
 import dev.usher.foundation.probe.PeriodicProbe;
 import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.RepeatedCheck;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import java.util.function.BooleanSupplier;
 
@@ -12,11 +13,20 @@ interface HealthCheckScheduler {
     /// Runs `check` repeatedly, the first time at once; `listener` gets each result.
     RepeatedCheck start(HealthCheckTargetAndSchedule check, ProbeListener listener);
 
-    /// Real checks over the network, on virtual threads.
-    static HealthCheckScheduler overNetwork(Timers timers, BooleanSupplier keepsConnections) {
-        return (check, listener) -> check.probes()
-                ? PeriodicProbe.start(
-                        check.target(), check.timeouts(), check.schedule(), timers, listener, keepsConnections)
-                : HostNameCheck.start(check, timers, listener);
+    /// Real checks over the network.
+    ///
+    /// @param many whether there are too many Directors to check all at one moment, each on a new connection
+    static HealthCheckScheduler overNetwork(Timers timers, Ticker ticker, BooleanSupplier many) {
+        return (check, listener) -> {
+            var batching = new BatchingTimers(
+                    timers,
+                    ticker,
+                    () -> many.getAsBoolean()
+                            ? BatchingTimers.EARLY_MAX
+                            : check.schedule().interval());
+            return check.probes()
+                    ? PeriodicProbe.start(check.target(), check.timeouts(), check.schedule(), batching, listener, many)
+                    : HostNameCheck.start(check, timers, listener);
+        };
     }
 }

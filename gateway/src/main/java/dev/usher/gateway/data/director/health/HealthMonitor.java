@@ -52,7 +52,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private volatile boolean wasReady;
 
     /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
-    /// @param timers schedules the next checks; the checks themselves block only virtual threads
+    /// @param timers schedules the next checks; the checks themselves block only threads of their own
     /// @param onDown called when checks find a Director down, on the check's thread, with the cause by
     /// which its exchanges in flight are to be cut; must be quick
     /// @param clientCertificate for Directors that ask for a certificate; null for none
@@ -66,8 +66,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         this(
                 directorStates,
                 new HealthMonitorDependencies(
-                        HealthCheckScheduler.overNetwork(
-                                new BatchingTimers(timers, ticker), () -> directorStates.size() > FEW_DIRECTORS),
+                        HealthCheckScheduler.overNetwork(timers, ticker, () -> directorStates.size() > FEW_DIRECTORS),
                         new ServiceTransports(),
                         onChange,
                         ticker,

@@ -345,6 +345,11 @@ public final class DatagramRelay {
         return sessions.size() + queues + context.retiring.size();
     }
 
+    /// Whether [#check] has nothing to look at.
+    public boolean isIdle() {
+        return shared.isEmpty() && inFlight() == 0 && context.backlogs.unread.messages() == 0;
+    }
+
     /// Whether it has finished, and no datagram is in doubt that a failure could still bring back.
     public boolean hasEnded() {
         return context.backlogs.isClosing() && inFlight() == 0 && context.backlogs.unread.messages() == 0;

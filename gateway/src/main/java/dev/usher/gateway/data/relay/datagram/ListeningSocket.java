@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Decides when one socket of a listener is read.
 ///
@@ -12,8 +13,11 @@ import java.util.function.IntSupplier;
 /// read once every `batch_delay`; otherwise as soon as one is there. *Confined to one event loop,* except the
 /// constructor.
 final class ListeningSocket {
-    /// How many datagrams are read before the event loop turns to other work.
+    /// How many datagrams are read before they are sent.
     static final int ROUND_DATAGRAMS = 512;
+
+    private static final long CATCH_UP_NANOS_MAX = Duration.ofMillis(250).toNanos();
+    private static final int CATCH_UP_FACTOR = 3;
 
     /// With less, what arrives during a delay of 1 ms might not fit.
     private static final int BUFFER_BYTES_PER_MILLISECOND = 1 << 20;
@@ -31,6 +35,7 @@ final class ListeningSocket {
     private final long delayNanos;
     private final boolean toleratesPause;
     private final ReadBatching.History reads = new ReadBatching.History();
+    private long lastReadNanos;
     private long windowStartNanos;
     private int datagramsInWindow;
     private boolean stopped;
@@ -40,6 +45,7 @@ final class ListeningSocket {
         this.context = context;
         this.socket = context.socket;
         this.readRound = readRound;
+        this.lastReadNanos = context.loop.ticker.nanos();
         Runnable read = this::read;
         this.onReadable = () -> context.loop.handle(read);
         this.bufferBytes = socket.grantedReceiveBufferBytes();
@@ -67,15 +73,36 @@ final class ListeningSocket {
             return;
         }
         ReadBatching.ofThisThread().onRead(reads);
-        boolean delay = false;
+        Duration wait = null;
         try {
-            delay = isWorthDelaying(readRound.getAsInt());
+            wait = readRounds();
         } finally {
-            socket.watch(delay ? UdpSocket.Interest.NOTHING : UdpSocket.Interest.READ);
+            socket.watch(wait == null ? UdpSocket.Interest.READ : UdpSocket.Interest.NOTHING);
         }
-        if (delay) {
-            context.loop.timers.after(Duration.ofNanos(delayNanos), onReadable);
+        if (wait != null) {
+            context.loop.timers.after(wait, onReadable);
         }
+    }
+
+    /// The kernel drops what does not fit, while senders by TCP only wait. So a socket that is behind gets up to
+    /// three quarters of the event loop, and does not queue behind all ready connections.
+    ///
+    /// @return the time until the next read; null to wait for a datagram
+    private @Nullable Duration readRounds() {
+        long startNanos = context.loop.nowNanos();
+        long allowedNanos = Math.min(CATCH_UP_FACTOR * (startNanos - lastReadNanos), CATCH_UP_NANOS_MAX);
+        int total = 0;
+        int datagrams;
+        do {
+            datagrams = readRound.getAsInt();
+            total += datagrams;
+            context.loop.beginEvent();
+            lastReadNanos = context.loop.nowNanos();
+        } while (datagrams >= ROUND_DATAGRAMS && lastReadNanos - startNanos < allowedNanos && socket.isOpen());
+        if (total >= ROUND_DATAGRAMS) {
+            return Duration.ZERO;
+        }
+        return isWorthDelaying(total) ? Duration.ofNanos(delayNanos) : null;
     }
 
     private boolean isWorthDelaying(int datagrams) {
@@ -84,7 +111,7 @@ final class ListeningSocket {
             datagramsInWindow = 0;
         }
         datagramsInWindow += datagrams;
-        return delayNanos > 0 && datagrams > 0 && datagrams < ROUND_DATAGRAMS && datagramsInWindow >= QUICK_DATAGRAMS;
+        return delayNanos > 0 && datagrams > 0 && datagramsInWindow >= QUICK_DATAGRAMS;
     }
 
     /// Relays what the kernel holds, and reads no more. Replies can still be sent.

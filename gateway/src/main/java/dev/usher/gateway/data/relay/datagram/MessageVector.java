@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.usher.gateway.core.net.IpAddress;
-import io.netty.channel.epoll.Epoll;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -71,11 +70,13 @@ public final class MessageVector {
                     .putLong(i * HEADER_BYTES + NAME_POINTER, fieldsAddress + name(i))
                     .putLong(i * HEADER_BYTES + CONTROL_POINTER, fieldsAddress + control(i));
         }
-        if (Epoll.isAvailable()) {
-            // The first calls are slow, and should not be those of an event loop.
-            receive(-1, 0);
-            send(-1, 0);
-        }
+    }
+
+    /// The first calls are slow, so they are made before datagrams collect in a socket, and not by an event loop.
+    public static void prepareCalls() {
+        var vector = new MessageVector(1, 1);
+        vector.receive(-1, 0);
+        vector.send(-1, 0);
     }
 
     private static MethodHandle function(String name, FunctionDescriptor signature) {

@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.relay.socket;
 
 import dev.usher.foundation.time.Ticker;
+import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SelectStrategy;
+import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.IntSupplier;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -30,6 +32,11 @@ public final class ReadBatching implements SelectStrategy {
 
     private static final long SUSPENSION_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// Timers run only between turns, and read the busy UDP sockets. A new process needs seconds for the handshakes of
+    /// a
+    /// whole fleet.
+    private static final int SOCKETS_PER_TURN = 16;
+
     static final FastThreadLocal<ReadBatching> OF_THREAD = new FastThreadLocal<>() {
         @Override
         protected ReadBatching initialValue() {
@@ -53,10 +60,11 @@ public final class ReadBatching implements SelectStrategy {
         this.suspensionEndNanos = nowNanos;
     }
 
-    /// For event loops that batch their reads. Other event loops never pause.
-    public static IoHandlerFactory epoll() {
-        return EpollIoHandler.newFactory(
-                0, () -> (readySockets, hasTasks) -> ofThisThread().calculateStrategy(readySockets, hasTasks));
+    /// For the event loops of the data plane. Other event loops never pause.
+    public static IoHandlerFactory epoll(boolean pauses) {
+        SelectStrategyFactory pausing =
+                () -> (readySockets, hasTasks) -> ofThisThread().calculateStrategy(readySockets, hasTasks);
+        return EpollIoHandler.newFactory(SOCKETS_PER_TURN, pauses ? pausing : DefaultSelectStrategyFactory.INSTANCE);
     }
 
     public static ReadBatching ofThisThread() {

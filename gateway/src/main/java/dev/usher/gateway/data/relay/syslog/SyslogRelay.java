@@ -105,7 +105,9 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         this.idleTimeout = listener.timeouts().idle();
         this.spool = callbacks.spool();
         this.paced = new PacedInput(callbacks, this::frame, this::onFramed);
-        this.clock = new TimeoutClock(callbacks.nowNanos());
+        this.clock = callbacks.clock();
+        this.lastReadNanos = clock.at(callbacks.nowNanos());
+        this.lastMessageNanos = lastReadNanos;
         this.backlogs = new SyslogBacklogs(settings, callbacks, accounting, this::newOverflow, this);
         this.intake = new SyslogIntake(
                 callbacks,
@@ -125,12 +127,18 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     public void start() {
         if (spool != null) {
             spool.place().hold(() -> device.channel().eventLoop().execute(backlogs::advance));
+            spool.place().whenFollowed(() -> device.channel().eventLoop().execute(callbacks::wake));
         }
         if (settings.spread()) {
             callbacks.onRouted(null);
         }
         updateBacklogs();
         callbacks.onEstablished();
+    }
+
+    @Override
+    public void beforeEvent() {
+        callbacks.wake();
     }
 
     @Override
@@ -305,20 +313,39 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
 
     @Override
     public void runPeriodicTasks(long nowNanos) {
-        clock.tick(nowNanos);
         if (spool != null && input != Input.CLOSED && !backlogs.isSpoolFull()) {
             spool.place()
                     .onStillOpen(
                             !device.isPaused() || paced.isPausing() && !deviceEnded,
                             !paced.isPausing() && clock.at(nowNanos) - lastReadNanos >= SILENCE_NANOS);
         }
-        updateBacklogs();
-        paced.runPeriodicTasks(nowNanos, device.isPaused(), deviceEnded);
-        long blockedNanos = backlogs.runPeriodicTasks(nowNanos);
+        long blockedNanos = advanceParts(nowNanos);
         if (life != Life.ENDED) {
             checkTimeouts(
                     clock.at(nowNanos), blockedNanos >= settings.queueTimeout().toNanos());
         }
+    }
+
+    @Override
+    public long restNanos(long nowNanos) {
+        long silentNanos = clock.at(nowNanos) - lastReadNanos;
+        boolean quiet = silentNanos >= QUIET_NANOS && input == Input.OPEN && !paced.isPausing();
+        boolean awaited = spool != null && spool.place().isAwaited();
+        return quiet && !awaited && !framer.isWithinMessage() && backlogs.isEmpty()
+                ? idleTimeout.toNanos() - silentNanos
+                : 0;
+    }
+
+    @Override
+    public void onWoken(long nowNanos) {
+        advanceParts(nowNanos);
+    }
+
+    /// @return the longest time for which a backlog has been blocked
+    private long advanceParts(long nowNanos) {
+        updateBacklogs();
+        paced.runPeriodicTasks(nowNanos, device.isPaused(), deviceEnded);
+        return backlogs.runPeriodicTasks(nowNanos);
     }
 
     /// @param undeliverable whether no Director has taken a message within the queue's timeout

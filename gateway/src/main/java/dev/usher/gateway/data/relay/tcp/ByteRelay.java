@@ -103,6 +103,11 @@ public final class ByteRelay implements TcpRelay {
     }
 
     @Override
+    public void beforeEvent() {
+        callbacks.wake();
+    }
+
+    @Override
     public void onData(ByteBuf data) {
         lastActivityNanos = callbacks.nowNanos();
         callbacks.onReceived(data.readableBytes(), 0, lastActivityNanos);
@@ -213,6 +218,15 @@ public final class ByteRelay implements TcpRelay {
         }
     }
 
+    @Override
+    public long restNanos(long nowNanos) {
+        long idleNanos = nowNanos - lastActivityNanos;
+        boolean open = connectedDirector() != null && !deviceEnded && !directorEnded && reconnectByNanos == null;
+        return open && reportedBytes == 0 && idleNanos >= Math.max(QUIET_NANOS, NO_LOAD_NANOS)
+                ? timeouts.idle().toNanos() - idleNanos
+                : 0;
+    }
+
     /// @return the bytes that wait to be written
     private long reportBuffered() {
         long pending = device.pendingBytes() + (director == null ? 0 : director.peer.pendingBytes());
@@ -288,6 +302,7 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void askToReconnect() {
+        callbacks.wake();
         reconnectByNanos = callbacks.nowNanos() + PAUSE_WAIT_NANOS;
     }
 
@@ -352,6 +367,11 @@ public final class ByteRelay implements TcpRelay {
             if (deviceEnded) {
                 ByteRelay.this.onInputEnd();
             }
+        }
+
+        @Override
+        public void beforeEvent() {
+            callbacks.wake();
         }
 
         @Override

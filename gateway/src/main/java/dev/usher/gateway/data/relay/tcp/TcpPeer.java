@@ -41,6 +41,9 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     /// Receives the events of one peer.
     public interface Listener {
+        /// Called before [#onData], [#onInputEnd] and [#onBroken].
+        default void beforeEvent() {}
+
         /// Must release `data`.
         void onData(ByteBuf data);
 
@@ -223,6 +226,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
             listener.onDataAfterClose(data.readableBytes());
             data.release();
         } else {
+            listener.beforeEvent();
             listener.onData(data);
         }
     }
@@ -257,6 +261,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     private void onInputEnd() {
         if (!closed && !inputEnded) {
             inputEnded = true;
+            listener.beforeEvent();
             listener.onInputEnd();
         }
     }
@@ -279,6 +284,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         if (!closed) {
             closed = true;
             reset();
+            listener.beforeEvent();
             listener.onBroken(error);
         }
     }
@@ -287,6 +293,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     public void channelInactive(ChannelHandlerContext ctx) {
         if (!closed) {
             closed = true;
+            listener.beforeEvent();
             listener.onBroken(new IOException("the connection was closed"));
         }
     }

@@ -8,11 +8,20 @@ import org.jspecify.annotations.Nullable;
 /// Relays one authorised connection of a Device, whose events it receives. It ends with one call of
 /// [TcpRelayCallbacks#onEnded]. *Confined to one event loop.*
 public interface TcpRelay extends TcpPeer.Listener {
+    /// A relay does not rest before it has been silent for this long, nor for a shorter time.
+    long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
+
     /// Called once, before any other method.
     void start();
 
-    /// Called ten times a second.
+    /// Called ten times a second, unless it rests.
     void runPeriodicTasks(long nowNanos);
+
+    /// For how long after this periodic run it needs no other, unless it calls [TcpRelayCallbacks#wake].
+    long restNanos(long nowNanos);
+
+    /// Called at the end of a rest, before the event that ends it.
+    default void onWoken(long nowNanos) {}
 
     /// Called when the Directors, their states or the route may have changed.
     void onDirectorsChanged();

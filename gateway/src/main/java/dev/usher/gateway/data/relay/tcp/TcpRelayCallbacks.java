@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
 import dev.usher.gateway.data.delivery.spool.Spool;
@@ -26,6 +27,12 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
     ///
     /// @param done gets null once `peer` can be used, or why it cannot
     void connect(EndpointHealth endpoint, TcpPeer peer, Consumer<@Nullable ConnectFailure> done);
+
+    /// Ends the relay's rest, if any. To be called before it handles an event.
+    void wake();
+
+    /// It goes on while the relay rests.
+    TimeoutClock clock();
 
     IpAddress source();
 

@@ -10,12 +10,16 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
+import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +35,28 @@ class UdpRelayIT extends UdpFixture {
             await("all are counted", () -> gateway.messages(Count.RELAYED) == 10);
             assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(10);
             assertThat(metric(gateway, "usher_bytes_total", "\"in\"")).isEqualTo(20);
+        }
+    }
+
+    @Test
+    void aSocketThatWasKeptWaitingCatchesUpInOneTurn() {
+        var time = new ScaledTicker(0);
+        int count = ListeningSocket.ROUND_DATAGRAMS + 1;
+        var seenBetweenTurns = ConcurrentHashMap.<Long>newKeySet();
+        try (var gateway = one("session: none").ticker(time).start()) {
+            var loop = gateway.dataPlane().eventLoops().states().getFirst().eventLoop;
+            var observer = loop.scheduleWithFixedDelay(
+                    () -> seenBetweenTurns.add(gateway.messages(Count.RECEIVED)), 0, 1, TimeUnit.NANOSECONDS);
+
+            whileNotReading(gateway, () -> {
+                IntStream.range(0, count).forEach(_ -> device.send(gateway, "m"));
+                time.skip(Duration.ofSeconds(1));
+            });
+            await("all are read", () -> seenBetweenTurns.contains((long) count));
+            observer.cancel(false);
+            time.setSpeed(1);
+
+            assertThat(seenBetweenTurns).isSubsetOf(0L, (long) count);
         }
     }
 

@@ -12,6 +12,9 @@ import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -30,11 +33,28 @@ class ReadBatchingIT {
 
     @Test
     void theEventLoopsOfAGatewayPauseUnderAFleet() {
-        var vertx = EventLoopFactory.forDataPlane(1);
+        var vertx = EventLoopFactory.forDataPlane(1, true);
         try {
             vertx.runOnContext(_ -> beginPausing());
 
             ConnectionFaults.await("a pause", () -> pauses.get() > 0);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
+    void thePausesCanBeTurnedOff() {
+        var vertx = EventLoopFactory.forDataPlane(1, false);
+        try {
+            var waited = new CompletableFuture<Long>();
+            vertx.runOnContext(_ -> {
+                beginPausing();
+                vertx.setTimer(20, waited::complete);
+            });
+            waited.join();
+
+            assertThat(pauses).hasValue(0);
         } finally {
             vertx.close().await();
         }
@@ -59,10 +79,12 @@ class ReadBatchingIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"receive_buffer: 64KiB", "receive_buffer: 1MiB", "batch_delay: 0s"})
-    void aUdpListenerWhoseDatagramsMustNotWaitEndsThePauses(String setting) {
+    void aUdpListenerWhoseDatagramsMustNotWaitEndsThePauses(String setting) throws IOException {
         try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
-                .listener("protocol: udp, " + setting)
-                .start()) {
+                        .listener("protocol: udp, timeouts: {queue: 100ms}, " + setting)
+                        .start();
+                var device = new DatagramSocket()) {
+            device.send(new DatagramPacket(new byte[1], 1, InetAddress.getLoopbackAddress(), gateway.port()));
             gateway.runOnEventLoop(this::beginPausing);
             ConnectionFaults.await("no pauses", () -> !isPausing(gateway));
         }

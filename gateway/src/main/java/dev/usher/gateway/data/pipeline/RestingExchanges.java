@@ -1,0 +1,62 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.net.ClientCertificateVerifier;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The TCP connections that need no periodic run until a deadline, or until something changes for which there is no
+/// event: their listener, its authorities and revocation lists, or the time of day. *Confined to one event loop.*
+final class RestingExchanges {
+
+    /// Tokens and certificates expire by the time of day, so a larger step of that clock makes deadlines wrong.
+    private static final long CLOCK_STEP_MILLIS_MAX = 50;
+
+    private final TreeSet<Rest> byDeadline = new TreeSet<>((one, other) -> one.endNanos == other.endNanos
+            ? Long.compare(one.number, other.number)
+            : Long.signum(one.endNanos - other.endNanos));
+    private final Set<ListenerState> listeners = new HashSet<>();
+    private long rests;
+    private long clockOffsetMillis;
+
+    record Rest(TcpExchange exchange, long endNanos, long number) {}
+
+    private record ListenerState(
+            ListenerContext listener, @Nullable ClientCertificateVerifier verifier) {
+        boolean hasChanged() {
+            return listener.isClosed()
+                    || !Objects.equals(verifier, listener.setup().clientVerifier());
+        }
+    }
+
+    /// @param verifier the listener's before the exchange was last checked
+    Rest add(TcpExchange exchange, long endNanos, @Nullable ClientCertificateVerifier verifier) {
+        var rest = new Rest(exchange, endNanos, rests++);
+        byDeadline.add(rest);
+        listeners.add(new ListenerState(exchange.listener, verifier));
+        return rest;
+    }
+
+    void remove(Rest rest) {
+        byDeadline.remove(rest);
+        if (byDeadline.isEmpty()) {
+            listeners.clear();
+        }
+    }
+
+    /// The exchanges whose rest is over.
+    List<TcpExchange> due(long nowNanos, long nowMillis) {
+        long offsetMillis = nowMillis - nowNanos / 1_000_000;
+        boolean all = Math.abs(offsetMillis - clockOffsetMillis) > CLOCK_STEP_MILLIS_MAX
+                || listeners.stream().anyMatch(ListenerState::hasChanged);
+        clockOffsetMillis = all ? offsetMillis : clockOffsetMillis;
+        return byDeadline.stream()
+                .takeWhile(rest -> all || nowNanos - rest.endNanos >= 0)
+                .map(Rest::exchange)
+                .toList();
+    }
+}

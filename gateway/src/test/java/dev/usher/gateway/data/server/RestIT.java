@@ -1,0 +1,125 @@
+package dev.usher.gateway.data.server;
+
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
+import static dev.usher.gateway.testkit.Sockets.connect;
+import static dev.usher.gateway.testkit.Sockets.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.SocketDirector;
+import dev.usher.gateway.testkit.TestGateway;
+import dev.usher.gateway.testkit.TestGatewayOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What ends the rest of an event loop or of a silent connection.
+class RestIT {
+
+    private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final SocketDirector director = new SocketDirector("a");
+    private final Clocks time = new Clocks(new AtomicLong(), new AtomicLong());
+
+    private record Clocks(AtomicLong skippedMillis, AtomicLong steppedMillis) implements Ticker {
+        @Override
+        public long nanos() {
+            return Ticker.system().nanos() + skippedMillis.get() * 1_000_000;
+        }
+
+        @Override
+        public long epochMillis() {
+            return Ticker.system().epochMillis() + skippedMillis.get() + steppedMillis.get();
+        }
+    }
+
+    @AfterEach
+    void closeDirector() {
+        director.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http, timeouts: {header: 100ms}", "tcp, timeouts: {idle: 100ms}"})
+    void aConnectionToARestingEventLoopTimesOut(String protocol) throws IOException {
+
+        try (var gateway = options("protocol: " + protocol).start()) {
+            await("the event loop rests", gateway.dataPlane().eventLoops()::areAllResting);
+
+            try (var client = RawClient.connect(gateway.port())) {
+                assertThat(client.ended()).isTrue();
+            }
+            await("it rests again", gateway.dataPlane().eventLoops()::areAllResting);
+        }
+    }
+
+    @Test
+    void aMessageAfterARestIsConfirmedInTime() throws IOException {
+        try (var gateway = options("protocol: tcp, framing: lf, messages: {confirm_interval: 100ms}")
+                        .start();
+                var device = connect(gateway.port())) {
+            awaitResting(gateway, 1);
+
+            write(device, "a\n");
+
+            assertThat(director.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aRestEndsAtTheIdleTimeout() throws IOException {
+        try (var gateway = options("protocol: tcp, framing: lf, timeouts: {idle: 3s}")
+                        .start();
+                var device = connect(gateway.port())) {
+            awaitResting(gateway, 1);
+            awaitResting(gateway, 0);
+
+            assertThat(device.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTokenExpiresDuringARest(boolean byStepOfTheClock) throws IOException {
+        try (var gateway = options("protocol: tcp, token: first_line, timeouts: {idle: 1d}")
+                        .token("brief", "short", time.epochMillis() + HOUR_MILLIS)
+                        .start();
+                var device = connect(gateway.port())) {
+            write(device, "Bearer short\n");
+            var _ = director.accept();
+            awaitResting(gateway, 1);
+
+            (byStepOfTheClock ? time.steppedMillis : time.skippedMillis).addAndGet(HOUR_MILLIS);
+
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.TOKEN_EXPIRED);
+        }
+    }
+
+    @Test
+    void theEndOfItsListenerReachesARestingConnection() throws IOException {
+        try (var gateway = options("protocol: tcp, framing: lf").start();
+                var device = connect(gateway.port())) {
+            awaitResting(gateway, 1);
+
+            gateway.listener().close(Duration.ofHours(1));
+
+            assertThat(device.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    private TestGatewayOptions options(String listener) {
+        return TestGatewayOptions.with().directors(director).ticker(time).listener(listener);
+    }
+
+    private void awaitResting(TestGateway gateway, int expected) {
+        await(expected + " connections rest", () -> {
+            time.skippedMillis.addAndGet(10);
+            return gateway.restingConnections() == expected;
+        });
+    }
+}
