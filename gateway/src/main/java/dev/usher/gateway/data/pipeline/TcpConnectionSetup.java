@@ -60,6 +60,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     private Timers.@Nullable ScheduledTask timeout;
     private boolean awaitsTls;
     private boolean awaitsJwtCheck;
+    private boolean outlivesConnection;
     private boolean done;
 
     /// Whether a proxy speaks for itself and has sent no data yet, as in its health checks.
@@ -212,6 +213,10 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void afterJwtCheck(TokenPreambleReader.Credential token) {
+        if (outlivesConnection) {
+            outlivesConnection = false;
+            admitted.listener().limiter.remove(admitted.client(), 1);
+        }
         try {
             if (!done) {
                 authoriseWith(token);
@@ -250,7 +255,13 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     @Override
     public void onBroken(Throwable error) {
-        if (NetworkErrorDetector.causedByPeer(error) || awaitsTls) {
+        if (awaitsJwtCheck && NetworkErrorDetector.causedByPeer(error)) {
+            // A sender that closes without reading its TLS session tickets causes a reset. Its data waits for the
+            // check, and keeps the place of its connection in the listener's limits.
+            connection.keepError(error);
+            outlivesConnection = true;
+            admitted.listener().limiter.add(admitted.client());
+        } else if (NetworkErrorDetector.causedByPeer(error) || awaitsTls) {
             abandon();
         } else {
             reject(state.condition.reportInternalError(error), null);

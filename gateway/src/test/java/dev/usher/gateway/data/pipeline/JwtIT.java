@@ -47,6 +47,7 @@ class JwtIT {
     private final AtomicLong nowMillis = new AtomicLong(1_800_000_000_000L);
     private final String red = jwt("red");
     private final Path keys;
+    private String balancing = "";
 
     JwtIT(@TempDir Path folder) throws IOException {
         keys = Files.writeString(folder.resolve("keys.json"), SIGNER.keySet());
@@ -218,6 +219,74 @@ class JwtIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", framing: lf"})
+    void aTcpSenderLosesNothingByAResetDuringTheCheck(String framing) throws IOException {
+        try (var collector = new SocketDirector("c");
+                var gateway = options(
+                                HTTP + ", protocol: tcp, token: first_line" + framing, issuer("*"), collector.port())
+                        .start()) {
+            RawClient.connect(gateway.port()).send("Bearer " + red + "\none\n").reset();
+
+            assertThat(collector.readNextConnection()).isEqualTo("one\n");
+        }
+    }
+
+    @Test
+    void aConnectRequestIsAnsweredAfterTheCheck() throws IOException {
+        var request = "CONNECT a:1 HTTP/1.1\r\nProxy-Authorization: Bearer %s\r\n\r\nearly";
+        try (var collector = new SocketDirector("c");
+                var gateway = options(HTTP + ", protocol: tcp, token: required", issuer("*"), collector.port())
+                        .start();
+                var good = RawClient.connect(gateway.port());
+                var bad = RawClient.connect(gateway.port())) {
+            assertThat(bad.send(request.formatted(red + "AAAA")).reply(true).status())
+                    .isEqualTo(407);
+            assertThat(good.send(request.formatted(red)).halfClose().reply(true).status())
+                    .isEqualTo(200);
+            assertThat(collector.readNextConnection()).isEqualTo("early");
+        }
+    }
+
+    @Test
+    void aGrpcCallIsRefusedAfterTheCheckWhileItsBodyIsOpen() throws IOException {
+        try (var gateway = options(HTTP, "*").start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(
+                            1,
+                            "POST",
+                            "/a/B",
+                            false,
+                            "content-type: application/grpc",
+                            "authorization: Bearer " + red + "AAAA")
+                    .data(1, "\0\0", false);
+
+            assertThat(client.response(1).headers()).containsEntry("grpc-status", "16");
+        }
+    }
+
+    @Test
+    void theSplitterOfTracesGetsAHeldBodyAndAsksForAnAnnouncedOne() throws IOException {
+        balancing = "policy: consistent_hash, hash_on: trace_id";
+        var json = "\r\nContent-Type: application/json";
+        var export = "{\"resourceSpans\":[{\"scopeSpans\":[{\"spans\":[{\"traceId\":\"" + "a".repeat(32) + "\"}]}]}]}";
+        try (var gateway = options(HTTP, "*").start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send(post(red + json, export).replace("/logs", "/traces"));
+            assertThat(client.reply().status()).isEqualTo(200);
+            client.send(post(jwt("tan") + json + "\r\nExpect: 100-continue", export)
+                    .replace("/logs", "/traces")
+                    .replace(export, ""));
+            assertThat(client.reply().status()).isEqualTo(100);
+            assertThat(client.send(export).reply().status()).isEqualTo(200);
+
+            assertThat(director.received())
+                    .extracting(each -> each.field("x-scope-orgid"))
+                    .containsExactly("red", "tan");
+            assertThat(director.received().toString()).doesNotContain("eyJ");
+        }
+    }
+
     private static void expect(RawClient client, String bytes) throws IOException {
         assertThat(client.read(bytes.length())).isEqualTo(bytes);
     }
@@ -262,10 +331,10 @@ class JwtIT {
         };
         return TestGatewayOptions.with().ticker(clock).listener(listener).clusters("""
             [{name: trial, directors: ['127.0.0.1:%1$d']},
-             {name: main, directors: ['127.0.0.1:%1$d'],
+             {name: main, directors: ['127.0.0.1:%1$d'], balancing: {%4$s},
               services: {default: {headers: {set: {X-Scope-OrgID: {token_attribute: tenant}}}}},
               access: {tokens: {enabled: true, issuers: [%2$s],
                 list: [{name: s, digest: '%3$s', expires: unlimited, attributes: {tenant: own}}]}}}]""".formatted(
-                        port, issuers, TestGatewayOptions.digest("stored")));
+                        port, issuers, TestGatewayOptions.digest("stored"), balancing));
     }
 }

@@ -38,6 +38,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     private boolean readingWanted = true;
     private boolean throttled;
     private boolean abandoned;
+    private @Nullable Throwable keptError;
 
     /// Receives the events of one peer.
     public interface Listener {
@@ -168,6 +169,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
     }
 
     public void close() {
+        keptError = null;
         abandoned |= !closed;
         closed = true;
         if (connected != null) {
@@ -177,6 +179,7 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     /// Closes the connection so that the peer sees an error. What the kernel has not sent yet is discarded.
     public void reset() {
+        keptError = null;
         abandoned |= !closed;
         closed = true;
         if (connected != null && channel().isOpen()) {
@@ -204,8 +207,15 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         deliver((ByteBuf) message);
     }
 
-    /// Passes on what an earlier listener has kept, and then the end of the input if that has come too.
+    /// Keeps what broke the connection for [#replay], unless the next listener closes it before that.
+    public void keepError(Throwable error) {
+        keptError = error;
+    }
+
+    /// Passes on what an earlier listener has kept, and then the end of the input and the error, if those have come.
     public void replay(Queue<ByteBuf> kept) {
+        var error = keptError;
+        closed &= error == null;
         boolean ended = inputEnded;
         boolean any = !kept.isEmpty();
         inputEnded = false;
@@ -217,6 +227,9 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         }
         if (ended) {
             onInputEnd();
+        }
+        if (error != null) {
+            fail(error);
         }
     }
 
