@@ -96,7 +96,7 @@ meanings:
   jwt_signature: The signature of the JWT is wrong.
   jwt_subject: The subject of the JWT is not allowed here.
   jwt_too_large: The JWT is longer than 8KiB.
-  jwt_unchecked: "A new JWT could not be checked now: too many wait, its address has sent over 100 different bad ones and goes on with over 10 a second, or its key is unknown and the keys were fetched less than 5 s ago."
+  jwt_unchecked: "A new JWT could not be checked now: too many wait, its address has sent over 100 different bad ones and goes on with over 10 a second (100 times as many if no known key fits them), or its key is unknown and the keys were fetched less than 5 s ago."
   listener_changed: A reload removed the listener of this connection, or changed it in a way that open connections cannot follow.
   loop_detected: The request has come back, through listeners, other gateways or proxies, to the listener and route that have relayed it, or has passed ten gateways. The HTTP status is 503 and not 508, so that senders keep their data.
   no_healthy_director: No Director of the cluster can take the exchange, because all of them are unhealthy, ejected, drained or disabled.

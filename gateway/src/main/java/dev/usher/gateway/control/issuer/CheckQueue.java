@@ -14,6 +14,11 @@ final class CheckQueue {
 
     static final int FAILURES_AT_ONCE = 100;
     static final Duration FAILURE_INTERVAL = Duration.ofMillis(100);
+
+    /// So many refusals that needed no signature count as one failure. An honest fleet behind one address causes them
+    /// too, with a key that is not fetched yet, or with JWTs that are meant for its Directors.
+    static final int CHEAP_PER_FAILURE = 100;
+
     private static final int FAILING_SOURCES_MAX = 10_000;
 
     private final LinkedHashMap<IpAddress, ArrayDeque<Runnable>> turns = new LinkedHashMap<>();
@@ -60,8 +65,9 @@ final class CheckQueue {
         return check;
     }
 
-    synchronized void onFailed(IpAddress source) {
-        clearedNanos.putLast(source, ticker.nanos() + debtNanos(source) + FAILURE_INTERVAL.toNanos());
+    synchronized void onFailed(IpAddress source, boolean computedSignature) {
+        long costNanos = FAILURE_INTERVAL.toNanos() / (computedSignature ? 1 : CHEAP_PER_FAILURE);
+        clearedNanos.putLast(source, ticker.nanos() + debtNanos(source) + costNanos);
         if (clearedNanos.size() > FAILING_SOURCES_MAX) {
             clearedNanos.pollFirstEntry();
         }

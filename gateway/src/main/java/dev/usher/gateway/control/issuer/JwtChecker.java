@@ -205,7 +205,7 @@ public final class JwtChecker implements JwtVerifier {
             boolean isFinal = cause != RejectionCause.JWT_UNCHECKED && cause != RejectionCause.JWT_KEYS_UNAVAILABLE;
             // An outage of the issuer is no fault of the sender.
             if (cause != RejectionCause.JWT_KEYS_UNAVAILABLE || check.hasTriedKey()) {
-                queue.onFailed(question.source());
+                queue.onFailed(question.source(), check.hasTriedKey());
             }
             var current = snapshots.current().cluster(question.cluster().name());
             if (isFinal

@@ -233,15 +233,30 @@ class JwtCheckerTest {
         verdict(cached);
         var verdicts = new ArrayList<String>();
 
-        IntStream.range(0, 2000).forEach(i -> ask("10.6.6.6", "eyJ." + i, verdicts));
+        IntStream.range(0, 2000).forEach(i -> ask("10.6.6.6", cached + i, verdicts));
         assertThat(verdicts).hasSizeGreaterThan(1500).containsOnly("jwt_unchecked");
         verdicts.clear();
         ask("10.0.0.2", FIRST.sign(claims().put("jti", 1)), verdicts);
         time.advance(Duration.ZERO);
 
         assertThat(verdicts.indexOf(ADMITTED)).isEqualTo(1);
-        assertThat(verdicts).filteredOn("jwt_malformed"::equals).hasSize(CheckQueue.FAILURES_AT_ONCE);
+        assertThat(verdicts).filteredOn("jwt_signature"::equals).hasSize(CheckQueue.FAILURES_AT_ONCE);
         assertThat(checker.find(question("10.6.6.6", cached))).isInstanceOf(JwtVerdict.Admitted.class);
+    }
+
+    @Test
+    void aFleetBehindOneAddressIsNotShutOutByItsTokensOfAnotherKeyOrIssuer() {
+        publish(PROD);
+
+        for (int i = 0; i < CheckQueue.FAILURES_AT_ONCE; i++) {
+            verdict(NEXT.sign(claims().put("jti", i)));
+            verdict(FIRST.sign(claims().put("iss", "director " + i)));
+        }
+
+        assertThat(verdict(FIRST.sign(claims()))).isEqualTo(ADMITTED);
+        assertThat(IntStream.range(0, CheckQueue.FAILURES_AT_ONCE * CheckQueue.CHEAP_PER_FAILURE)
+                        .mapToObj(i -> verdict("eyJ" + i)))
+                .endsWith("jwt_unchecked");
     }
 
     @Test
