@@ -140,7 +140,7 @@ public final class JwtChecker implements JwtVerifier {
         appliedVersion = snapshot.version();
         refused.clear();
         var wanted = sourcesOf(snapshot);
-        for (var keys : sources.values()) {
+        for (var keys : List.copyOf(sources.values())) {
             if (!wanted.remove(keys.source)) {
                 sources.remove(keys.source);
                 keys.close();
