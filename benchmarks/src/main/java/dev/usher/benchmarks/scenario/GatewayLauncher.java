@@ -104,7 +104,7 @@ record GatewayLauncher(SharedInputs inputs, String name, List<Integer> ports) {
     }
 
     /// Is short, as the path of the socket for a takeover has a limit.
-    private Path folder() {
+    Path folder() {
         return inputs.folder().resolve(ports.getFirst().toString());
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.benchmarks.scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Starts HAProxy with the same checks and the same changes to the head as Usher, with one thread.
 ///
@@ -23,9 +24,15 @@ final class HaproxyCandidate {
     }
 
     static Candidate start(SharedInputs inputs, String name, Tuning tuning) throws IOException {
+        return start(inputs, name, tuning, UnaryOperator.identity());
+    }
+
+    /// @param change is applied to the configuration file
+    static Candidate start(SharedInputs inputs, String name, Tuning tuning, UnaryOperator<String> change)
+            throws IOException {
         var ports = HeldPorts.reserve(2);
         var folder = inputs.folder();
-        var configuration = new StringBuilder(configuration(inputs, ports, tuning));
+        var configuration = new StringBuilder(change.apply(configuration(inputs, ports, tuning)));
         for (var port : inputs.directorPorts()) {
             configuration.append("  server director-%d 127.0.0.1:%d\n".formatted(port, port));
         }

@@ -78,6 +78,13 @@ class ScenariosIT {
     }
 
     @Test
+    void jwtIsAdmittedByUsherAndByHaproxy() throws IOException, InterruptedException {
+        JwtCost.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of()));
+
+        assertThat(Files.readString(out.resolve("jwt.md"))).contains("| JWT | stored token |", "| JWT | HAProxy");
+    }
+
+    @Test
     void footprintKeepsItsConnectionsOpen() throws IOException, InterruptedException {
         var report = Footprint.run(options(RunLength.QUICK));
 
