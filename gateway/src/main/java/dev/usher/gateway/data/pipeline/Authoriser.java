@@ -265,7 +265,7 @@ public final class Authoriser implements RequestAuthoriser {
     /// For how long time alone does not change [#expiry].
     public long nanosUntilExpiry(AuthenticatedExchange exchange, long nowMillis) {
         if (jwts != null) {
-            // Its issuer can withdraw a key without a snapshot.
+            // The end of a JWT also depends on the settings and keys of its issuer.
             return 0;
         }
         var token = exchange.token();
