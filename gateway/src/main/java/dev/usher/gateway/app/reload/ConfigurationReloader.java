@@ -40,7 +40,7 @@ public final class ConfigurationReloader implements AutoCloseable {
             Thread.ofPlatform().daemon().name("config-reload").factory());
     private GatewayConfiguration current;
     /// The watcher is usually faster than an operator's `usher reload`, which then finds nothing to do.
-    private String sinceLastChange = "";
+    private String withoutChange = "nothing changed in the file";
 
     private volatile ConfigurationLoadStatus status;
 
@@ -126,11 +126,11 @@ public final class ConfigurationReloader implements AutoCloseable {
         long nowMillis = ticker.epochMillis();
         var changes = String.join(", ", difference.reloadable());
         if (changes.isEmpty()) {
-            changes = "nothing changed in the file" + sinceLastChange;
+            changes = withoutChange;
         } else {
             applier.apply(next);
             current = next;
-            sinceLastChange = " since the gateway applied " + changes + " at "
+            withoutChange = changes + "; already applied at "
                     + Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.SECONDS);
         }
         status = new ConfigurationLoadStatus(nowMillis, null);

@@ -87,7 +87,7 @@ class ConfigurationReloaderIT {
 
             gateway.process().signal("HUP");
             awaitAppliedReloads(gateway, 3);
-            assertThat(gateway.process().output()).contains("configuration reloaded: nothing changed");
+            assertThat(gateway.process().output()).contains("; already applied at ");
             assertThat(gateway.process().output()).doesNotContain("ERROR");
         }
     }

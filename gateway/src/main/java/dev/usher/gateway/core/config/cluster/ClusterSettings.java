@@ -215,7 +215,7 @@ public record ClusterSettings(
             section.addMistake(
                     key,
                     service + " (expected: a service of every Director of cluster " + name + "; " + lacking.getFirst()
-                            + " does not have it)");
+                            + " does not have it; the services are " + serviceNames() + ")");
         }
     }
 

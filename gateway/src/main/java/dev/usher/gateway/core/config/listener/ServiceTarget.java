@@ -16,7 +16,8 @@ public record ServiceTarget(ClusterName cluster, ServiceName service) {
                     + " command line or the API. That one need not exist yet.");
     static final Key<ServiceName> SERVICE = Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
             .orElse(ServiceName.DEFAULT)
-            .doc("A service that all Directors of the cluster have. A pool of `host:port` entries needs none.");
+            .doc("A service that all Directors of the cluster have. A pool of `host:port` entries needs none,"
+                    + " unless another target names one.");
     static final Section<ServiceTarget> KEYS = Section.of(ServiceTarget.class, CLUSTER, SERVICE)
             .checkKeys(values -> values.source().rejectUnsupported("director"))
             .check((target, values) ->
