@@ -66,7 +66,7 @@ final class OidcCodeFlow implements AutoCloseable {
         this.http = new IssuerClient(
                 authorities == null ? null : authorities.reveal(),
                 proxy == null ? null : ForwardProxy.parse(proxy),
-                new IssuerClient.Hints("Check admin.oidc.ca.", withoutConnection));
+                new IssuerClient.Hints("Check admin.oidc.ca.", withoutConnection, "Check admin.oidc.issuer."));
     }
 
     /// Where the browser logs in.

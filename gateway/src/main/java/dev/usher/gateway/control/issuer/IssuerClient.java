@@ -35,8 +35,8 @@ public final class IssuerClient implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 10;
     private static final int BODY_BYTES_MAX = 1024 * 1024;
 
-    /// What an operator should check when the certificate is not trusted, and when there is no connection.
-    public record Hints(String certificate, String connection) {}
+    /// What an operator should check when the certificate is not trusted, there is no connection, or access is denied.
+    public record Hints(String certificate, String connection, String denied) {}
 
     private final Hints hints;
     private final HttpClient client;
@@ -149,8 +149,9 @@ public final class IssuerClient implements AutoCloseable {
         return failure != null && (failure instanceof CertificateException || isAboutCertificate(failure.getCause()));
     }
 
-    private static IssuerUnavailableException unexpectedStatus(URI url, int status) {
-        return new IssuerUnavailableException(url + ": status " + status + " (expected: 200)");
+    private IssuerUnavailableException unexpectedStatus(URI url, int status) {
+        return new IssuerUnavailableException(url + ": status " + status + " (expected: 200)"
+                + (status == 401 || status == 403 ? ". " + hints.denied : ""));
     }
 
     /// A URL without TLS is on loopback, and the proxy would read its secrets.

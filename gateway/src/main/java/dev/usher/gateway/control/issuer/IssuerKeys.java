@@ -2,10 +2,13 @@ package dev.usher.gateway.control.issuer;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.net.IpAddress;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -19,11 +22,14 @@ final class IssuerKeys {
 
     static final Duration REFRESH = Duration.ofMinutes(1);
 
-    /// Between two fetches that tokens cause, between two failed ones, and between two readings of a file.
+    /// Between two fetches that one sender causes, between two failed ones, and between two readings of a file.
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     /// Senders of telemetry give up after 10 s.
     static final Duration WAIT_MAX = Duration.ofSeconds(5);
+
+    /// More than one, so that a sender of invented keys cannot hold up a rotation.
+    private static final int DEMANDS_MAX = 2;
 
     final IssuerSettings.KeySource source;
     private final JwtChecker.Surroundings around;
@@ -35,13 +41,23 @@ final class IssuerKeys {
     private boolean fetching;
     private boolean closed;
     private long fetchesBegun;
-    private long nextDemandNanos;
+
+    /// The senders that have caused a fetch lately, and when their pause ends.
+    private final Map<IpAddress, Long> demands = new HashMap<>();
 
     IssuerKeys(IssuerSettings.KeySource source, JwtChecker.Surroundings around, Runnable onChanged) {
         this.source = source;
         this.around = around;
         this.onChanged = onChanged;
-        this.nextDemandNanos = around.ticker().nanos();
+    }
+
+    /// Begins with the keys of a source that differed only in its authority or credential.
+    void inheritFrom(IssuerKeys former) {
+        var same = new IssuerSettings.KeySource(
+                source.issuer(), source.url(), source.file(), former.source.ca(), former.source.credentialFile());
+        if (same.equals(former.source)) {
+            keys = former.keys.stream().map(SigningKey::copy).toList();
+        }
     }
 
     List<SigningKey> keys() {
@@ -65,14 +81,16 @@ final class IssuerKeys {
     }
 
     /// Runs `then` after the current fetch, or after a new one; false if there can be none now.
-    boolean tryAwaitFetch(Runnable then) {
+    boolean tryAwaitFetch(IpAddress sender, Runnable then) {
         long now = around.ticker().nanos();
-        if (problem != null || (!fetching && now - nextDemandNanos < 0)) {
+        demands.values().removeIf(end -> now - end >= 0);
+        boolean mayDemand = demands.size() < DEMANDS_MAX && !demands.containsKey(sender);
+        if (problem != null || !(fetching || mayDemand)) {
             return false;
         }
         waiting.add(then);
         if (!fetching) {
-            nextDemandNanos = now + PAUSE.toNanos();
+            demands.put(sender, now + PAUSE.toNanos());
             fetch();
         }
         return true;

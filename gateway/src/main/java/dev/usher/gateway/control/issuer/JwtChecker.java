@@ -14,6 +14,7 @@ import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,16 @@ public final class JwtChecker implements JwtVerifier {
         }
     }
 
+    @Override
+    public boolean isMeantFor(Cluster cluster, String jwt) {
+        return UnverifiedJwt.parse(
+                jwt,
+                parsed -> cluster.issuers().stream()
+                        .anyMatch(each -> each.issuer().equals(parsed.issuer())
+                                && parsed.audiences().contains(each.audience())),
+                _ -> false);
+    }
+
     /// Those of the enabled clusters.
     public List<IssuerState> issuers() {
         return snapshots.current().clusters().values().stream()
@@ -140,14 +151,17 @@ public final class JwtChecker implements JwtVerifier {
         appliedVersion = snapshot.version();
         refused.clear();
         var wanted = sourcesOf(snapshot);
+        var closed = new ArrayList<IssuerKeys>();
         for (var keys : List.copyOf(sources.values())) {
             if (!wanted.remove(keys.source)) {
                 sources.remove(keys.source);
                 keys.close();
+                closed.add(keys);
             }
         }
         for (var source : wanted) {
             var keys = new IssuerKeys(source, around, refused::clear);
+            closed.forEach(keys::inheritFrom);
             sources.put(source, keys);
             keys.fetch();
         }
@@ -170,7 +184,7 @@ public final class JwtChecker implements JwtVerifier {
 
         Job(Question question, String jwt, Consumer<JwtVerdict> then) {
             this.question = question;
-            this.check = new SignatureCheck(question.cluster(), jwt, sources::get);
+            this.check = new SignatureCheck(question, jwt, sources::get);
             this.tokenBytes = jwt.length();
             this.then = then;
         }
@@ -198,7 +212,7 @@ public final class JwtChecker implements JwtVerifier {
         }
 
         private JwtVerdict remember(JwtVerdict verdict) {
-            if (!(verdict instanceof Refused(var cause, var _))) {
+            if (!(verdict instanceof Refused(var cause, var _, var _))) {
                 admitted.put(question, verdict, tokenBytes);
                 return verdict;
             }
@@ -211,7 +225,7 @@ public final class JwtChecker implements JwtVerifier {
             if (isFinal
                     && current != null
                     && current.issuers().equals(question.cluster().issuers())) {
-                refused.put(question, verdict, 0);
+                refused.put(question, verdict, tokenBytes);
             }
             return verdict;
         }

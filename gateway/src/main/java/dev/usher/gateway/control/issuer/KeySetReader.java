@@ -23,8 +23,10 @@ final class KeySetReader {
 
     private static final int FILE_BYTES_MAX = 1024 * 1024;
     private static final int KEYS_MAX = 100;
-    private static final IssuerClient.Hints HINTS =
-            new IssuerClient.Hints("Check the issuer's ca.", "Check that the gateway can reach it.");
+    private static final IssuerClient.Hints HINTS = new IssuerClient.Hints(
+            "Check the issuer's ca.",
+            "Check that the gateway can reach it.",
+            "Check the issuer's credential_file, or let the issuer show its keys to everybody.");
 
     private KeySetReader() {}
 

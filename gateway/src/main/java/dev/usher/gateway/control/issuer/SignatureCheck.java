@@ -4,7 +4,9 @@ import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.JwtVerdict;
 import dev.usher.gateway.core.exchange.JwtVerdict.Refused;
+import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class SignatureCheck {
 
     private final Cluster cluster;
+    private final IpAddress sender;
     private final String text;
     private final Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources;
 
@@ -29,8 +32,12 @@ final class SignatureCheck {
 
     private boolean triedKey;
 
-    SignatureCheck(Cluster cluster, String text, Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources) {
-        this.cluster = cluster;
+    SignatureCheck(
+            JwtVerifier.Question question,
+            String text,
+            Function<IssuerSettings.KeySource, @Nullable IssuerKeys> sources) {
+        this.cluster = question.cluster();
+        this.sender = question.source();
         this.text = text;
         this.sources = sources;
     }
@@ -110,14 +117,14 @@ final class SignatureCheck {
                 : Refused.of(RejectionCause.JWT_ALGORITHM, "alg", jwt.algorithm(), "that of the key which kid names");
     }
 
-    private static @Nullable Refused awaitKeys(List<IssuerKeys> undecided, UnverifiedJwt jwt, Runnable again) {
+    private @Nullable Refused awaitKeys(List<IssuerKeys> undecided, UnverifiedJwt jwt, Runnable again) {
         var refusal = Refused.of(
                 RejectionCause.JWT_UNCHECKED,
                 "kid",
                 jwt.keyId(),
                 "a known key; the keys are fetched at most every " + IssuerKeys.PAUSE.toSeconds() + "s");
         for (var keys : undecided) {
-            if (keys.tryAwaitFetch(again)) {
+            if (keys.tryAwaitFetch(sender, again)) {
                 return null;
             }
             var problem = keys.problem();

@@ -88,6 +88,11 @@ final class SigningKey {
         return signature.verify(token.getSignature().decode());
     }
 
+    /// The same key, not withdrawn.
+    SigningKey copy() {
+        return new SigningKey(key);
+    }
+
     boolean isSameAs(SigningKey other) {
         return key.equals(other.key);
     }

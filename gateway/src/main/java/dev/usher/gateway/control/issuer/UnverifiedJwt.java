@@ -93,20 +93,22 @@ record UnverifiedJwt(JWSObject signed, Map<String, Object> claims) {
         return signed.getHeader().getAlgorithm();
     }
 
+    List<String> audiences() {
+        var audience = claims.get("aud");
+        Stream<?> all = audience instanceof List<?> several ? several.stream() : Stream.ofNullable(audience);
+        return all.filter(String.class::isInstance).map(String.class::cast).toList();
+    }
+
     /// Its claims, once `key` is known to have signed it.
     SignedClaims signedBy(SigningKey key, IssuerSettings.KeySource source) {
-        var audience = claims.get("aud");
-        Stream<?> audiences = audience instanceof List<?> several ? several.stream() : Stream.ofNullable(audience);
+
         // The text takes a fifth of the memory of the parsed claims, which only a change of the issuers needs again.
         var payload = signed.getPayload().toString();
         return new SignedClaims(
                 source,
                 key::isWithdrawn,
                 String.valueOf(claims.get("sub")),
-                audiences
-                        .filter(String.class::isInstance)
-                        .map(String.class::cast)
-                        .toList(),
+                audiences(),
                 millis("nbf"),
                 millis("exp"),
                 claim -> claim.findIn(new Payload(payload).toJSONObject()));

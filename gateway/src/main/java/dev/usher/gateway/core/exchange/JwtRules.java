@@ -16,6 +16,7 @@ import dev.usher.gateway.core.snapshot.Token;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -42,6 +43,14 @@ public final class JwtRules {
         var trusting = cluster.issuers().stream()
                 .filter(each -> each.keySource().equals(claims.source()))
                 .toList();
+        var verdict = judge(cluster, trusting, claims);
+        if (verdict instanceof Refused(var cause, var detail, var _) && !trusting.isEmpty()) {
+            return new Refused(cause, detail, token(cluster, trusting.getFirst(), claims, Map.of(), 0));
+        }
+        return verdict;
+    }
+
+    private static JwtVerdict judge(Cluster cluster, List<IssuerSettings> trusting, SignedClaims claims) {
         var addressed = trusting.stream()
                 .filter(each -> claims.audiences().contains(each.audience()))
                 .toList();
@@ -133,23 +142,34 @@ public final class JwtRules {
                                 RejectionCause.JWT_CLAIM,
                                 "claim " + claim.path(),
                                 value,
-                                TokenAttributes.VALUE_EXPECTED + ", without spaces at the ends");
+                                value == null
+                                        ? "a claim of the token; a nested one is written as /outer/inner"
+                                        : TokenAttributes.VALUE_EXPECTED + ", without spaces at the ends");
                     }
                     attributes.put(each.getKey(), text);
                 }
             }
         }
+        return new Admitted(token(cluster, issuer, claims, attributes, claims.expiresMillis() + LEEWAY_MILLIS));
+    }
+
+    private static Token token(
+            Cluster cluster,
+            IssuerSettings issuer,
+            SignedClaims claims,
+            Map<String, String> attributes,
+            long endMillis) {
         var name = TokenName.ofJwt(issuer.name(), claims.subject());
         // No stored token can have a line feed, and so none has this digest.
         var digest = TokenDigest.of(Sha256.create().digest((cluster.name() + "\n" + name).getBytes(UTF_8)));
-        return new Admitted(new Token(
+        return new Token(
                 name,
                 digest,
-                claims.expiresMillis() + LEEWAY_MILLIS,
+                endMillis,
                 Set.of(),
                 null,
                 attributes,
                 issuer.bytesPerSecond(),
-                new Token.Jwt(claims, issuer.name(), cluster.issuers())));
+                new Token.Jwt(claims, issuer.name(), cluster.issuers()));
     }
 }

@@ -10,9 +10,15 @@ public sealed interface JwtVerdict {
     record Admitted(Token token) implements JwtVerdict {}
 
     /// @param detail for operators; it never has the token
-    record Refused(RejectionCause cause, String detail) implements JwtVerdict {
+    /// @param sender names who was refused, and is never valid; null unless the signature is right
+    record Refused(
+            RejectionCause cause, String detail, @Nullable Token sender) implements JwtVerdict {
 
         private static final int SHOWN_MAX = 120;
+
+        public Refused(RejectionCause cause, String detail) {
+            this(cause, detail, null);
+        }
 
         /// @param value from the token, and therefore untrusted
         public static Refused of(RejectionCause cause, String field, @Nullable Object value, String expected) {

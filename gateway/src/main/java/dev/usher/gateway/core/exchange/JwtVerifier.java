@@ -18,6 +18,9 @@ public interface JwtVerifier {
     @Nullable
     JwtVerdict find(Question question);
 
+    /// Whether it names an issuer and an audience of the cluster. Its signature is not checked.
+    boolean isMeantFor(Cluster cluster, String jwt);
+
     /// @param then called once, on any thread
     void verify(Question question, String jwt, Consumer<JwtVerdict> then);
 }

@@ -57,6 +57,11 @@ public record Token(
         this(name, digest, expiresAtMillis, listeners, sources, Map.of(), 0);
     }
 
+    /// What the access log calls a refused token. A stored one has no name there.
+    public static @Nullable TokenName nameIfJwt(@Nullable Token refused) {
+        return refused == null || refused.jwt == null ? null : refused.name;
+    }
+
     public boolean hasByteLimit() {
         return bytesPerSecond > 0;
     }

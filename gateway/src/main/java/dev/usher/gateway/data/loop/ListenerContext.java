@@ -304,7 +304,7 @@ public final class ListenerContext {
         boolean plainText = !isHttp() && ClientHandshakeFailure.NOT_TLS.equals(detail);
         meters.counts.onConnectionRefused(source, rejected, plainText ? Trouble.NOT_TLS : cause.code());
         var record = newRecord(peer, source, protocol(usesTls))
-                .routed(rejected.routed(), false, null)
+                .routed(rejected.routed(), false, Token.nameIfJwt(rejected.token()))
                 .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null)
                 .build(cause, detail);
         tap(record, rejected.token());

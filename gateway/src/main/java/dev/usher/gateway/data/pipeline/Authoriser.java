@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
@@ -24,7 +25,9 @@ import dev.usher.gateway.data.policy.AclStage;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -135,7 +138,8 @@ public final class Authoriser implements RequestAuthoriser {
             if (!(result instanceof Rejected<?> unknown && unknown.cause() == RejectionCause.TOKEN_UNKNOWN)) {
                 return result;
             }
-            if (!routed.accessCluster().issuers().isEmpty() && ConnectionJwts.looksLikeJwt(sent)) {
+            if (!routed.accessCluster().issuers().isEmpty()
+                    && ConnectionJwts.looksLikeJwt(sent.bytes(), sent.start(), sent.length())) {
                 jwts = jwts == null ? new ConnectionJwts(state) : jwts;
                 result = jwts.authenticate(routed, sent, now);
                 if (!(result instanceof Rejected<AuthenticatedExchange> refused) || jwts.needsCheck(result)) {
@@ -149,6 +153,19 @@ public final class Authoriser implements RequestAuthoriser {
             }
         } while (sent.advance());
         return ofJwt == null ? result : ofJwt;
+    }
+
+    @Override
+    public AccessTokenExtractor.OwnJwts ownJwts(RoutedExchange routed) {
+        var cluster = routed.accessCluster();
+        if (cluster.issuers().isEmpty()) {
+            return AccessTokenExtractor.OwnJwts.NONE;
+        }
+        return (bytes, start, length) -> ConnectionJwts.looksLikeJwt(bytes, start, length)
+                && length <= JwtVerifier.BYTES_MAX
+                && condition
+                        .jwtVerifier()
+                        .isMeantFor(cluster, new String(bytes, start, length, StandardCharsets.ISO_8859_1));
     }
 
     @Override

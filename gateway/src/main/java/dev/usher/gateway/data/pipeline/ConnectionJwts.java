@@ -51,19 +51,17 @@ final class ConnectionJwts {
     }
 
     /// Whether it begins as a JSON object does in base64.
-    static boolean looksLikeJwt(PresentedToken.Value sent) {
-        var bytes = sent.bytes();
-        return sent.length() > 2 * Long.BYTES
-                && bytes[sent.start()] == 'e'
-                && (bytes[sent.start() + 1] == 'y' || bytes[sent.start() + 1] == 'w');
+    static boolean looksLikeJwt(byte[] bytes, int start, int length) {
+        return length > 2 * Long.BYTES && bytes[start] == 'e' && (bytes[start + 1] == 'y' || bytes[start + 1] == 'w');
     }
 
     StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken.Value sent, long nowMillis) {
         unchecked = null;
         return switch (verdictOn(routed, sent)) {
-            case Refused(var cause, var detail) -> new StageResult.Rejected<>(cause, routed, null, detail);
+            case Refused(var cause, var detail, var sender) ->
+                new StageResult.Rejected<>(cause, routed, sender, detail);
             case Admitted(var token) ->
-                JwtRules.checkTimes(token, nowMillis) instanceof Refused(var cause, var detail)
+                JwtRules.checkTimes(token, nowMillis) instanceof Refused(var cause, var detail, var _)
                         ? new StageResult.Rejected<>(cause, routed, token, detail)
                         : new StageResult.Passed<>(new AuthenticatedExchange(routed, token));
         };

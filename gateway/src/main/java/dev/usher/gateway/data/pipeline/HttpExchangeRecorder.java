@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
@@ -89,7 +90,7 @@ record HttpExchangeRecorder(
         var director = summary.director();
         var subject = connection.certificate().subject();
         var client = subject == null ? null : new DeviceConnection(null, 0, subject);
-        var token = authenticated == null ? null : authenticated.tokenName();
+        var token = authenticated == null ? Token.nameIfJwt(summary.token()) : authenticated.tokenName();
         var detail = summary.detail() == null ? authoriser.detail(summary.cause()) : summary.detail();
         return connection
                 .listener()

@@ -58,7 +58,7 @@ public final class TokenAuthenticationStage {
         if (token != null && token.jwt() != null && tokenRequired(routed)) {
             return switch (judgeInFlight(routed.accessCluster(), token, nowMillis)) {
                 case JwtVerdict.Admitted(var still) -> result(routed, still, null);
-                case JwtVerdict.Refused(var cause, var detail) ->
+                case JwtVerdict.Refused(var cause, var detail, var _) ->
                     new StageResult.Rejected<>(cause, routed, token, detail);
             };
         }
@@ -135,7 +135,9 @@ public final class TokenAuthenticationStage {
         }
         var before = exchange.routed().accessCluster();
         var cluster = Objects.requireNonNullElse(current.cluster(before.name()), before);
-        return judgeInFlight(cluster, token, nowMillis) instanceof JwtVerdict.Refused(var cause, var _) ? cause : null;
+        return judgeInFlight(cluster, token, nowMillis) instanceof JwtVerdict.Refused(var cause, var _, var _)
+                ? cause
+                : null;
     }
 
     private static boolean tokenRequired(RoutedExchange routed) {

@@ -188,6 +188,30 @@ class JwtCheckerTest {
     }
 
     @Test
+    void oneSourceCannotUseUpTheFetchThatARotationNeeds() {
+        publish(PROD);
+        for (var id : List.of("a", "b", "c")) {
+            ask("10.6.6.6", JwtSigner.of(id, "EdDSA").sign(claims()), new ArrayList<>());
+            time.advance(Duration.ZERO);
+        }
+        issuer = _ -> keys(NEXT);
+
+        assertThat(verdict(NEXT.sign(claims()))).isEqualTo(ADMITTED);
+        assertThat(fetches).isEqualTo(3);
+    }
+
+    @Test
+    void theKeysOutlastAChangeOfHowTheyAreFetched() {
+        publish(PROD);
+        issuer = _ -> CompletableFuture.failedFuture(new IssuerUnavailableException("status 500"));
+
+        publish(PROD.replace("prod", "prod, credential_file: pom.xml"));
+        assertThat(verdict(FIRST.sign(claims()))).isEqualTo(ADMITTED);
+        publish(PROD.replace("prod", "prod, keys_url: 'https://b.test'"));
+        assertThat(verdict(FIRST.sign(claims()))).isEqualTo("jwt_keys_unavailable");
+    }
+
+    @Test
     void aRequestDoesNotWaitLongForAnIssuerThatHangs() {
         issuer = _ -> new CompletableFuture<>();
         publish(PROD);
@@ -304,7 +328,7 @@ class JwtCheckerTest {
                 verdict -> verdicts.add(
                         switch (verdict) {
                             case JwtVerdict.Admitted(var token) -> token.name() + " " + token.attributes();
-                            case JwtVerdict.Refused(var cause, var _) -> cause.code();
+                            case JwtVerdict.Refused(var cause, var _, var _) -> cause.code();
                         }));
     }
 

@@ -135,6 +135,33 @@ class JwtIT {
     }
 
     @Test
+    void aJwtForTheGatewayIsWithheldAlsoIfAnotherTokenAdmitsTheRequest() throws IOException {
+        try (var gateway = options(HTTP, "*").start();
+                var client = RawClient.connect(gateway.port())) {
+            for (var token : List.of(jwt("tan"), "stored")) {
+                assertThat(client.send(post(token + "\r\nX-API-Key: " + red, ""))
+                                .reply()
+                                .status())
+                        .isEqualTo(200);
+            }
+
+            assertThat(director.received().toString()).doesNotContain("eyJ");
+        }
+    }
+
+    @Test
+    void aRefusalNamesTheSubjectOnlyIfItsSignatureIsRight() throws IOException {
+        try (var gateway = options(HTTP, "sa:tan:agent").start();
+                var client = RawClient.connect(gateway.port())) {
+            assertThat(client.send(post(red, "")).reply().code()).isEqualTo("jwt_subject");
+            assertThat(client.send(post(red + "AAAA", "")).reply().code()).isEqualTo("jwt_signature");
+
+            assertThat(gateway.logEntry(0).token()).hasToString("prod/sa:red:agent");
+            assertThat(gateway.logEntry(1).token()).isNull();
+        }
+    }
+
+    @Test
     void aRenewedTokenHasNoNewAllowance() throws IOException {
         try (var gateway = options(HTTP + ", limits: {requests_per_second_per_token: 1}", "*")
                         .ticker(new ScaledTicker(0))

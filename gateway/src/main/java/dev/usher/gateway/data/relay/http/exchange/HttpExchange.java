@@ -130,7 +130,8 @@ public final class HttpExchange extends RelayedExchange {
         }
         if (!context.settings().http().forwardsCredentials()) {
             boolean used = result.token() != null || result.routed().tokenWaived();
-            context.loop().credential.hideFromDirector(request.head(), used);
+            var own = stages().authoriser().ownJwts(result.routed());
+            context.loop().credential.hideFromDirector(request.head(), used, own);
         }
         client.onAuthorised();
         stages().dispatcher().connectUpstream(this);

@@ -4,9 +4,11 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutableRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether the requests of one connection are allowed, and to which cluster they go.
@@ -27,6 +29,10 @@ public interface RequestAuthoriser {
     /// @param again runs later on the event loop, and must authorise the request anew
     default boolean tryAwaitJwtCheck(StageResult.Rejected<?> last, Runnable again) {
         return false;
+    }
+
+    default AccessTokenExtractor.OwnJwts ownJwts(RoutedExchange routed) {
+        return AccessTokenExtractor.OwnJwts.NONE;
     }
 
     /// Checks after a change of the configuration whether a request in flight would still be authorised.

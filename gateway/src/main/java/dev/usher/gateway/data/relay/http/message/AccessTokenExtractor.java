@@ -125,10 +125,14 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
     /// Query parameters that repeat a withheld token are removed too.
     ///
     /// @param authorised whether the token that was found authorised the request
-    public void hideFromDirector(HttpHead head, boolean authorised) {
+    public void hideFromDirector(HttpHead head, boolean authorised, OwnJwts own) {
         for (int i = 0; i < head.fieldCount; i++) {
             var found = examine(head, i);
-            if (found != null && (authorised && isFoundToken() || found == Place.LISTENERS_HEADER || isUsherToken())) {
+            if (found != null
+                    && (authorised && isFoundToken()
+                            || found == Place.LISTENERS_HEADER
+                            || isUsherToken()
+                            || own.include(candidate, candidateStart, candidateLength))) {
                 head.withheld[i] = true;
                 if (head.queryEnd > head.pathEnd) {
                     QueryParameterRemover.removeWithValue(
@@ -139,6 +143,13 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
                 }
             }
         }
+    }
+
+    /// The JWTs that are meant for the gateway, which are withheld whether or not they have authorised the request.
+    public interface OwnJwts {
+        OwnJwts NONE = (_, _, _) -> false;
+
+        boolean include(byte[] bytes, int start, int length);
     }
 
     interface Mask {

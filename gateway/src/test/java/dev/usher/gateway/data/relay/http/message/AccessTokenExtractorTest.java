@@ -54,7 +54,7 @@ class AccessTokenExtractorTest {
     void aVendorsCredentialBesideATokenIsForTheDirector() {
         parse("Authorization: Token influx", "DD-API-KEY: datadog", "X-API-Key: key");
 
-        credential.hideFromDirector(head, true);
+        credential.hideFromDirector(head, true, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(foundToken()).isEqualTo("key");
         assertThat(withheldFields()).containsExactly("X-API-Key");
@@ -64,7 +64,7 @@ class AccessTokenExtractorTest {
     void theUsedTokenIsWithheldInEveryPlace() {
         parse("Authorization: Basic dTprZXk=", "DD-API-KEY: key", "X-API-Key: theirs");
 
-        credential.hideFromDirector(head, true);
+        credential.hideFromDirector(head, true, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(withheldFields()).containsExactly("Authorization", "DD-API-KEY");
     }
@@ -87,7 +87,7 @@ class AccessTokenExtractorTest {
     void theUsedTokenIsWithheldAndOtherCredentialsAreNot() {
         parse("Authorization: Basic dTpw", "X-API-Key: usher_key");
 
-        credential.hideFromDirector(head, true);
+        credential.hideFromDirector(head, true, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(withheldFields()).containsExactly("X-API-Key");
     }
@@ -96,7 +96,7 @@ class AccessTokenExtractorTest {
     void allUsherTokensAreWithheld() {
         parse("Authorization: Bearer usher_a", "X-API-Key: usher_b");
 
-        credential.hideFromDirector(head, true);
+        credential.hideFromDirector(head, true, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(withheldFields()).containsExactly("Authorization", "X-API-Key");
     }
@@ -105,7 +105,7 @@ class AccessTokenExtractorTest {
     void anUsherTokenIsWithheldEvenWhenNoneIsRequired() {
         parse("Authorization: Basic dTp1c2hlcl94");
 
-        credential.hideFromDirector(head, false);
+        credential.hideFromDirector(head, false, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(withheldFields()).containsExactly("Authorization");
     }
@@ -114,7 +114,7 @@ class AccessTokenExtractorTest {
     void otherCredentialsAreForwardedWhenNoTokenIsRequired() {
         parse("Authorization: Bearer theirs", "X-API-Key: theirs");
 
-        credential.hideFromDirector(head, false);
+        credential.hideFromDirector(head, false, AccessTokenExtractor.OwnJwts.NONE);
 
         assertThat(withheldFields()).isEmpty();
     }
@@ -133,7 +133,7 @@ class AccessTokenExtractorTest {
         parse("X-A: b");
 
         assertThat(foundToken()).isEmpty();
-        credential.hideFromDirector(head, true);
+        credential.hideFromDirector(head, true, AccessTokenExtractor.OwnJwts.NONE);
         assertThat(withheldFields()).isEmpty();
     }
 
