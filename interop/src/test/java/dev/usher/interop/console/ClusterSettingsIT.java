@@ -262,7 +262,7 @@ class ClusterSettingsIT extends BrowserTestCase {
 
         assertThat(api().get(path).getJsonObject("access")).isEqualTo(new JsonObject("""
                 {"restriction": {"enabled": true, "sources": ["10.0.0.2", "10.0.0.3"]},
-                 "tokens": {"enabled": true}}"""));
+                 "tokens": {"enabled": true, "issuers": []}}"""));
         assertThat(first.row("10.0.0.3")).containsText("Single address");
         first.assertAccessibleAndFitsAPhone();
     }
@@ -306,7 +306,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         assertThat(form.field("Token name")).hasValue("half-typed");
         form.confirm("Create token");
         form.save(1);
-        assertThat(api().get(path).encode()).contains("\"tokens\":{\"enabled\":true}");
+        assertThat(api().get(path).encode()).contains("\"tokens\":{\"enabled\":true,");
     }
 
     @Test
