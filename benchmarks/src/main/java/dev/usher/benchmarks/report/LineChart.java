@@ -4,11 +4,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Panels of up to three lines side by side, as SVG. Each scale begins at 0. *Immutable.*
+/// Panels of up to three lines side by side, as SVG. A scale begins at 0, unless it needs powers of ten. *Immutable.*
 ///
 /// @param steps the labels of the horizontal axis, at equal distances
 public record LineChart(String axis, List<String> steps, List<Panel> panels) {
@@ -19,6 +20,7 @@ public record LineChart(String axis, List<String> steps, List<Panel> panels) {
     private static final int BOTTOM = 250;
     private static final int PLOT_HEIGHT = 190;
     private static final int GRID_LINES_MAX = 6;
+    private static final int LINEAR_SPAN_MAX = 30;
 
     /// The lines also differ without colours.
     private static final List<String> STROKES = List.of(
@@ -45,17 +47,25 @@ public record LineChart(String axis, List<String> steps, List<Panel> panels) {
     }
 
     private void draw(Panel panel, List<String> parts) {
-        double highest =
-                panel.lines.stream().flatMap(line -> line.values.stream()).reduce(0.0, Math::max);
-        var unit = gridUnit(highest);
-        var gridLines = (int) Math.ceil(highest / unit.doubleValue());
-        parts.add(text(0, 20, "start", panel.title));
+        var range = panel.lines.stream()
+                .flatMap(line -> line.values.stream())
+                .mapToDouble(Double::doubleValue)
+                .summaryStatistics();
+        var logarithmic = range.getMax() > LINEAR_SPAN_MAX * range.getMin();
+        var lowestPower = (int) Math.floor(Math.log10(range.getMin()));
+        var unit = gridUnit(range.getMax());
+        DoubleUnaryOperator inGridLines =
+                value -> logarithmic ? Math.log10(value) - lowestPower : value / unit.doubleValue();
+        var gridLines = (int) Math.ceil(inGridLines.applyAsDouble(range.getMax()));
+        parts.add(text(0, 20, "start", panel.title + (logarithmic ? " (logarithmic)" : "")));
         parts.add(text(PLOT_WIDTH / 2, BOTTOM + 40, "middle", axis));
         for (var line = 0; line <= gridLines; line++) {
+            var label = logarithmic
+                    ? BigDecimal.ONE.movePointRight(lowestPower + line)
+                    : unit.multiply(BigDecimal.valueOf(line));
             var y = BOTTOM - PLOT_HEIGHT * line / gridLines;
             parts.add(String.format(Locale.ROOT, "<path d='M0 %dh%d' stroke='#ddd'/>", y, PLOT_WIDTH));
-            parts.add(text(
-                    -8, y + 4, "end", unit.multiply(BigDecimal.valueOf(line)).toPlainString()));
+            parts.add(text(-8, y + 4, "end", label.toPlainString()));
         }
         for (var step = 0; step < steps.size(); step++) {
             parts.add(text(x(step), BOTTOM + 20, "middle", steps.get(step)));
@@ -67,7 +77,7 @@ public record LineChart(String axis, List<String> steps, List<Panel> panels) {
                     Locale.ROOT,
                     "<path d='M%d 40h24M%s' fill='none' stroke-width='2.5' %s/>",
                     105 * index,
-                    points(line, gridLines * unit.doubleValue()),
+                    points(line, inGridLines.andThen(lines -> lines / gridLines)),
                     STROKES.get(index)));
         }
     }
@@ -81,9 +91,10 @@ public record LineChart(String axis, List<String> steps, List<Panel> panels) {
                 .orElseThrow();
     }
 
-    private String points(Line line, double top) {
+    private String points(Line line, DoubleUnaryOperator height) {
         return IntStream.range(0, steps.size())
-                .mapToObj(step -> x(step) + "," + Math.round(BOTTOM - PLOT_HEIGHT * line.values.get(step) / top))
+                .mapToObj(step ->
+                        x(step) + "," + Math.round(BOTTOM - PLOT_HEIGHT * height.applyAsDouble(line.values.get(step))))
                 .collect(Collectors.joining(" "));
     }
 

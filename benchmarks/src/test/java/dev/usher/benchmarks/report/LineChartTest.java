@@ -15,4 +15,13 @@ class LineChartTest {
 
         assertThat(svg).contains("M0,60 155,155 310,231'", ">0<", ">25<", ">30<", "a &lt; b");
     }
+
+    @Test
+    void drawsAWideRangeInPowersOfTen() {
+        var panel = new LineChart.Panel("p99", List.of(new LineChart.Line("one", List.of(1.0, 10.0, 100.0))));
+
+        var svg = new LineChart("rate", List.of("a", "b", "c"), List.of(panel)).svg();
+
+        assertThat(svg).contains("M0,250 155,155 310,60'", ">100<", "logarithmic");
+    }
 }
