@@ -32,9 +32,8 @@ public final class ReadBatching implements SelectStrategy {
 
     private static final long SUSPENSION_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// Timers run only between turns, and read the busy UDP sockets. A new process needs seconds for the handshakes of
-    /// a
-    /// whole fleet.
+    /// Timers run only between turns, and read the busy UDP sockets. A new process needs seconds for the handshakes
+    /// of a whole fleet.
     private static final int SOCKETS_PER_TURN = 16;
 
     static final FastThreadLocal<ReadBatching> OF_THREAD = new FastThreadLocal<>() {
