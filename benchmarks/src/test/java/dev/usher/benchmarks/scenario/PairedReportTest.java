@@ -43,7 +43,7 @@ class PairedReportTest {
         assertThatThrownBy(() -> PairedOptions.parse(".", ".", "--pairs", "0"))
                 .hasMessage("--pairs: 0 (expected: 1..999)");
         assertThatThrownBy(() -> PairedOptions.parse(".", ".", "--only", "udp"))
-                .hasMessageStartingWith("--only: udp (expected: syslog-lf, ");
+                .hasMessageStartingWith("--only: udp (expected: idle, silent-devices, syslog-lf, ");
     }
 
     /// The new gateway got twice as many requests as the old one, for `percents` of its CPU time each.

@@ -198,7 +198,7 @@ class HostileInputIT {
 
     /// A value that is a valid cursor returns the entries after it, as for any permitted user.
     private static void assertFound(String path, String parameter, String text, HttpResponse<String> response) {
-        var freeText = "search cluster director device listener user names text object action request_id cursor";
+        var freeText = "search cluster director device listener user names text object action request_id cursor token";
         assertThat(freeText.split(" ", -1)).as(path).contains(parameter);
         if (path.startsWith("/activity/export")) {
             assertThat(response.body().lines()).as(path).allMatch(line -> line.contains(text));
