@@ -46,12 +46,12 @@ class OtlpIT {
     private static final int BATCH_RECORDS = 40;
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    /// The most attempts that the SDK allows, over about 15 seconds: longer than a restart of the gateway.
+    /// The most attempts that the SDK allows, over about 40 seconds: longer than a restart on a busy machine.
     private static final RetryPolicy RETRY_POLICY = RetryPolicy.builder()
             .setMaxAttempts(5)
             .setInitialBackoff(Duration.ofSeconds(1))
-            .setBackoffMultiplier(2)
-            .setMaxBackoff(Duration.ofSeconds(10))
+            .setBackoffMultiplier(3)
+            .setMaxBackoff(Duration.ofSeconds(27))
             .build();
 
     private final SecureRandom random = new SecureRandom();

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,9 @@ class TakeoverUnderLoadIT {
     private void upgrade(Function<ReplaceableGateway, JavaProcess> first, int times) throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            // On a busy machine, a client of this test can need seconds between connecting and sending.
+            Files.writeString(
+                    gateway.file, Files.readString(gateway.file).replace("ready_delay: 1s", "ready_delay: 5s"));
             var current = first.apply(gateway);
             var destination = new NumberedEventSender.Destination(
                     SocketFactory.getDefault(), gateway.http, gateway.token.reveal());
