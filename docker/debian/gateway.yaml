@@ -49,5 +49,6 @@ listeners:
     protocol: udp
     address: 127.0.0.1:5514
     token: not_required
+    receive_buffer: 32MiB # holds what arrives while a gateway starts
     spool: {size: 1GiB}
     target: {cluster: main, service: syslog_udp}

@@ -20,26 +20,39 @@ record ColdStartSection(Testbed testbed, DeviceDirectors directors, int port, Ta
         var table = findings.table(
                 "A gateway is killed and started on one core. From the moment when its UDP socket is bound, it gets 20,000"
                         + " datagrams of 100 to 400 bytes a second for 20 s, and " + Workload.FLEET.title()
-                        + ". The target is that no datagram is missing.",
+                        + ". The target is that no datagram is missing with the Debian package's receive buffer."
+                        + " The last rows have the default.",
                 "Store | Receive buffer, MiB | Sent | Missing | Dropped at the gateway's socket | At the Directors' sockets");
         try (var directors = DeviceDirectors.start(
                 Files.createDirectory(testbed.inputs().folder().resolve("crash")))) {
             var section = new ColdStartSection(
                     testbed, directors, HeldPorts.reserve(1).getFirst(), table);
-            for (var store : List.of(false, true)) {
-                var launcher = GatewayLauncher.configure(
-                        testbed.inputs(), text -> section.withUdp(text) + (store ? "store:\n" : ""));
-                kill(launcher.start(Testbed.ONE_CORE));
-                for (var round = 0; round < testbed.options().roundsOr(3); round++) {
-                    section.measure(launcher, store ? "SQLite" : "none");
-                }
-            }
+            var packaged = packagedBuffer(testbed.options().home());
+            section.measureStarts(packaged, true);
+            section.measureStarts(packaged, false);
+            section.measureStarts("", false);
         }
     }
 
-    private String withUdp(String text) {
-        var listener = "  - {name: udp, address: '127.0.0.1:%d', protocol: udp, token: not_required, target: %s}"
-                .formatted(port, "{cluster: benchmark, service: udp}");
+    /// The setting of the Debian package's UDP listener, with a comma; empty if it has the default.
+    private static String packagedBuffer(Path home) throws IOException {
+        var found = Pattern.compile("receive_buffer: \\w+")
+                .matcher(Files.readString(home.resolve("docker/debian/gateway.yaml")));
+        return found.find() ? found.group() + ", " : "";
+    }
+
+    private void measureStarts(String buffer, boolean store) throws IOException, InterruptedException {
+        var launcher =
+                GatewayLauncher.configure(testbed.inputs(), text -> withUdp(text, buffer) + (store ? "store:\n" : ""));
+        kill(launcher.start(Testbed.ONE_CORE));
+        for (var round = 0; round < testbed.options().roundsOr(3); round++) {
+            measure(launcher, store ? "SQLite" : "none");
+        }
+    }
+
+    private String withUdp(String text, String buffer) {
+        var listener = "  - {name: udp, address: '127.0.0.1:%d', protocol: udp, token: not_required, %starget: %s}"
+                .formatted(port, buffer, "{cluster: benchmark, service: udp}");
         var ports = directors.ports(DeviceDirectorProcess.Service.UDP).iterator();
         return Pattern.compile(", services: \\{")
                 .matcher(text.replace("\nclusters:", listener + "\nclusters:"))
