@@ -31,6 +31,7 @@ public final class ConfigurationReloader implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(ConfigurationReloader.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final String NO_CHANGE = "nothing changed in the file";
 
     private final ConfigurationFileWatcher watcher;
     private final ConfigurationApplier applier;
@@ -40,7 +41,7 @@ public final class ConfigurationReloader implements AutoCloseable {
             Thread.ofPlatform().daemon().name("config-reload").factory());
     private GatewayConfiguration current;
     /// The watcher is usually faster than an operator's `usher reload`, which then finds nothing to do.
-    private String withoutChange = "nothing changed in the file";
+    private String withoutChange = NO_CHANGE;
 
     private volatile ConfigurationLoadStatus status;
 
@@ -143,6 +144,7 @@ public final class ConfigurationReloader implements AutoCloseable {
     }
 
     private ReloadResult reject(Outcome outcome, List<String> problems) {
+        withoutChange = NO_CHANGE;
         status = new ConfigurationLoadStatus(status.loadedEpochMillis(), String.join("\n", problems));
         LOG.log(Level.WARNING, "configuration not reloaded, the old one stays in use; problems: {0}", problems.size());
         problems.forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));

@@ -46,8 +46,9 @@ public final class UpkeepFindings {
             expiries = findExpiries(api.ticker().epochMillis());
         }
         var problem = api.gatewayInfo().configuration().get().reloadProblem();
-        return Stream.concat(Stream.ofNullable(problem).map(UpkeepFindings::ofReload), expiries.stream())
-                .toList();
+        return problem == null
+                ? expiries
+                : Stream.concat(Stream.of(ofReload(problem)), expiries.stream()).toList();
     }
 
     private List<Finding> findExpiries(long now) {
@@ -68,7 +69,7 @@ public final class UpkeepFindings {
                 new Finding.Words(
                         "the last reload was rejected",
                         "what was loaded before stays in use",
-                        "Correct this before a restart: " + shown
+                        "Correct the file; usher reload --or-replace applies what needs a restart: " + shown
                                 + (shown.equals(problems) ? "" : " ... usher get gateways has the rest.")));
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.verdict;
 
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
@@ -53,7 +54,8 @@ record Advice(List<ListenerSettings> listeners, boolean directorsOut) {
                         !each.exportsOtlp() && each.directorFraming() != SyslogSettings.DirectorFraming.OCTET_COUNTED);
             case WAIVE_TOKENS ->
                 listeners.stream()
-                        .anyMatch(each -> each.tokenRequirement() != ListenerSettings.TokenRequirement.NOT_REQUIRED);
+                        .anyMatch(each -> !(each.protocol() instanceof HttpListenerSettings)
+                                && each.tokenRequirement() != ListenerSettings.TokenRequirement.NOT_REQUIRED);
         };
     }
 }

@@ -24,7 +24,9 @@ record BacklogTrend(List<Step> steps) {
     }
 
     boolean grows() {
-        return level(0) > Math.max(level(RECENT_STEPS), level(steps.size()));
+        boolean stands =
+                IntStream.range(0, ListenerFigures.PRESENT_STEPS).allMatch(back -> level(back) == level(back + 1));
+        return !stands && level(0) > Math.max(level(RECENT_STEPS), level(steps.size()));
     }
 
     private long level(int stepsBack) {

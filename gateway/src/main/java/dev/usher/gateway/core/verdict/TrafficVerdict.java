@@ -137,9 +137,12 @@ public final class TrafficVerdict {
         boolean planned = cluster.fallback() == null
                 && !cluster.hasNoDirector()
                 && out.stream().allMatch(ClusterFigures::isOutOnPurpose);
-        var effect = cluster.fallback() == null
-                ? delivering(rates)
-                : "the fallback " + cluster.fallback() + " stands in, " + delivering(rates);
+        var effect = delivering(rates);
+        if (cluster.fallback() != null) {
+            effect = "the fallback " + cluster.fallback() + " stands in, " + effect;
+        } else if (cluster.hasNoDirector() && !amounts(rates).isEmpty()) {
+            effect = "delivered " + amounts(rates) + " a second in the last seconds";
+        }
         return new Finding(
                 cluster.fallback() == null ? Finding.State.DIRECTORS_OUT : Finding.State.ON_FALLBACK,
                 planned ? Finding.Severity.ACTIVE : Finding.Severity.WARNING,
@@ -194,11 +197,14 @@ public final class TrafficVerdict {
     }
 
     private static String delivering(Map<TrafficUnit, Double> rates) {
-        var parts = new TreeMap<>(rates)
+        return amounts(rates).isEmpty() ? "no new deliveries" : "delivering " + amounts(rates) + " a second";
+    }
+
+    private static String amounts(Map<TrafficUnit, Double> rates) {
+        return new TreeMap<>(rates)
                 .entrySet().stream()
                         .filter(rate -> rate.getValue() > 0)
                         .map(rate -> rate.getKey().of(rate.getValue()))
-                        .toList();
-        return parts.isEmpty() ? "no new deliveries" : "delivering " + String.join(" and ", parts) + " a second";
+                        .collect(Collectors.joining(" and "));
     }
 }

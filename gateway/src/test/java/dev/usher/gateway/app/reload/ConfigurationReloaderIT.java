@@ -89,6 +89,12 @@ class ConfigurationReloaderIT {
             awaitAppliedReloads(gateway, 3);
             assertThat(gateway.process().output()).contains("; already applied at ");
             assertThat(gateway.process().output()).doesNotContain("ERROR");
+
+            write(yaml -> yaml.replace("format: json", "format: text"));
+            awaitRejectedReloads(gateway, 1);
+            write(yaml -> yaml.replace("format: text", "format: json"));
+            awaitAppliedReloads(gateway, 4);
+            assertThat(gateway.process().output()).contains("configuration reloaded: nothing changed in the file");
         }
     }
 

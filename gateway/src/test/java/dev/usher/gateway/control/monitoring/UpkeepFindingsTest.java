@@ -55,7 +55,7 @@ class UpkeepFindingsTest {
 
         assertThat(note.words().nextStep())
                 .contains("weight: 99", "has the rest")
-                .hasSizeLessThan(400);
+                .hasSizeLessThan(450);
         assertThat(note.needsAttention()).isFalse();
     }
 

@@ -217,6 +217,27 @@ class TrafficVerdictTest {
     }
 
     @Test
+    void aBacklogThatHasStoppedGrowingIsNotSaidToGrow() {
+        for (int step = 1; step < 20; step++) {
+            figures.spools(SpoolBacklog.State.HOLDING, 4000L * Math.min(step, 15), 0);
+        }
+
+        assertThat(first(UP).severity()).isEqualTo(Severity.WARNING);
+        assertThat(first(UP).text()).doesNotContain("grows");
+    }
+
+    @Test
+    void aClusterThatHasJustLostItsLastDirectorIsNotSaidToDeliver() {
+        figures.spools(SpoolBacklog.State.EMPTY, 0, 40);
+
+        var down = SampleFigures.cluster(null, SampleFigures.director("a", ExclusionReason.DISABLED));
+
+        assertThat(first(down).text())
+                .contains("delivered 20 messages a second")
+                .doesNotContain("delivering");
+    }
+
+    @Test
     void aFaultyDiskAndAnAllowListAreNoEffectsOfAnOutage() {
         figures.fails(DENIED, true, 0, 1).spools(SpoolBacklog.State.FAULTY, 100, 0);
 
@@ -248,6 +269,7 @@ class TrafficVerdictTest {
             possibly_lost | director_protocol | protocol: udp                 | protocol: udp, director_protocol: tcp
             given_up      | a spool           | protocol: syslog              | protocol: syslog, spool: {size: 16MiB}
             token_missing | not_required      | protocol: syslog              | protocol: syslog, token: not_required
+            token_missing | not_required      | protocol: udp                 | protocol: http
             """)
     void adviceNamesASettingOnlyWhileItIsNotInForce(String code, String setting, String without, String with) {
         figures.fails(new Trouble(true, code, TrafficUnit.MESSAGES, null), true, 40, 1);

@@ -53,7 +53,9 @@ public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies
     private StoreApiDependencies store() {
         if (storeDependencies == null) {
             throw new ProblemException(
-                    409, "no_store", "This gateway has no store (expected: store in its configuration).");
+                    409,
+                    "no_store",
+                    "This gateway has no store (expected: store in its configuration). Without one, make changes in its file.");
         }
         return storeDependencies;
     }
