@@ -72,10 +72,13 @@ final class DataPlaneBuilder {
         var snapshots = context.snapshots();
         var clientCertificate = loadClientCertificate();
         var onDirectorChange = new AtomicReference<Runnable>(() -> {});
-        Runnable reportChange = () -> onDirectorChange.get().run();
 
         // The monitor and the data plane call each other. No check runs before the first snapshot.
         var builtDataPlane = new CompletableFuture<DataPlane>();
+        Runnable reportChange = () -> {
+            builtDataPlane.resultNow().rebalancer().onDirectorChanged();
+            onDirectorChange.get().run();
+        };
         BiConsumer<DirectorRuntimeState, RejectionCause> onDown =
                 (director, cause) -> builtDataPlane.resultNow().cut(director, cause);
         var health = new HealthMonitor(directorStates, reportChange, ticker, timers, onDown, clientCertificate);

@@ -138,7 +138,7 @@ final class Gateway {
         }
         data.listeners().listen();
         stops.push(data.shutdown()::run);
-        control.rosterWatchers().start();
+        control.rosterWatchers().start(context.timers());
         data.certificates().start();
         stops.push(data.certificates()::close);
         stops.push(reloader::close);

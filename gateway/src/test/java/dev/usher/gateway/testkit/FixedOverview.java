@@ -44,6 +44,11 @@ public final class FixedOverview implements GatewayOverview {
     }
 
     @Override
+    public boolean isAtRest() {
+        return false;
+    }
+
+    @Override
     public void afterEachStep(Runnable next) {
         observer = next;
     }

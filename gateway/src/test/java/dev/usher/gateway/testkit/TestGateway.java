@@ -106,8 +106,8 @@ public final class TestGateway implements AutoCloseable {
         var transport = options.epoll ? ReadBatching.epoll(true) : NioIoHandler.newFactory();
         this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
-        this.healthMonitor =
-                new HealthMonitor(directorStates, () -> {}, ticker, Timers.on(scheduler), this::cutExchanges, null);
+        this.healthMonitor = new HealthMonitor(
+                directorStates, this::onDirectorChanged, ticker, Timers.on(scheduler), this::cutExchanges, null);
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots,
@@ -137,6 +137,7 @@ public final class TestGateway implements AutoCloseable {
                 directorStates, dataPlane::cut, endedDrains::incrementAndGet, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));
+        meters.directorStatuses(healthMonitor::directorStatuses);
         dataPlane.startLimits(Timers.on(scheduler));
         dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
@@ -310,6 +311,11 @@ public final class TestGateway implements AutoCloseable {
 
     public void setHealth(String director, DirectorHealth health) {
         directorState(director).updateHealthCheckStatus(new HealthStatus(health, "set by the test", ticker.nanos()));
+        onDirectorChanged();
+    }
+
+    private void onDirectorChanged() {
+        dataPlane.rebalancer().onDirectorChanged();
     }
 
     /// Marks `director` down, as failed health checks do, and cuts its exchanges.

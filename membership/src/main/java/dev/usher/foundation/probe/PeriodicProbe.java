@@ -10,9 +10,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +26,6 @@ public final class PeriodicProbe implements RepeatedCheck {
 
     /// Shared, as a limit of this machine concerns all targets.
     private static final LogThrottle LOCAL_LIMITS = new LogThrottle(Ticker.system());
-
-    /// A check that wakes an idle process costs a third less on a platform thread. Further checks get virtual ones.
-    private static final Executor FEW_THREADS = new ThreadPoolExecutor(
-            0,
-            4,
-            10,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().name("probe-", 0).factory(),
-            (task, _) -> Thread.ofVirtual().name("probe").start(task));
 
     private final TimedProbe probe;
     private final ProbeIntervalAndThresholds schedule;
@@ -101,7 +88,7 @@ public final class PeriodicProbe implements RepeatedCheck {
             if (keepsConnection.getAsBoolean()) {
                 Thread.ofVirtual().name(name).start(task);
             } else {
-                FEW_THREADS.execute(task);
+                ProbeThreads.SHARED.execute(task);
             }
         };
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);

@@ -52,6 +52,8 @@ public final class Probe {
     private final HostLookup lookup;
     private final KeptConnection kept;
     private final String authority;
+    private final byte[] keepAliveRequest;
+    private final byte[] closingRequest;
 
     public Probe(ProbeTarget target, Duration timeout, Ticker ticker) {
         this(target, timeout, ticker, new KeptConnection(() -> false));
@@ -68,6 +70,8 @@ public final class Probe {
         this.authority =
                 Objects.requireNonNullElse(target.authority(), HostAndPort.format(target.host(), target.port()));
         this.lookup = HostLookup.of(target.host());
+        this.keepAliveRequest = target instanceof ProbeTarget.Http http ? request(http, true) : new byte[0];
+        this.closingRequest = target instanceof ProbeTarget.Http http ? request(http, false) : new byte[0];
     }
 
     /// Runs one check. Never throws for anything that the peer or the network does.
@@ -161,7 +165,7 @@ public final class Probe {
         var isKept = new AtomicBoolean();
         try (Closeable _ = () -> closeUnless(isKept.get(), connection)) {
             connection.plain().changeDeadline(deadline);
-            connection.socket().getOutputStream().write(request(http, keepAlive));
+            connection.socket().getOutputStream().write(keepAlive ? keepAliveRequest : closingRequest);
             if (keepAlive) {
                 // While the many other checks send, the answer often arrives, which saves a timer and a wake-up.
                 Thread.yield();

@@ -92,7 +92,9 @@ public final class CertificateReloader implements AutoCloseable {
 
     /// One line for each owner of certificates whose files were not usable at the last check. Does not block.
     public List<String> problems() {
-        return unusable.values().stream().sorted().toList();
+        return unusable.isEmpty()
+                ? List.of()
+                : unusable.values().stream().sorted().toList();
     }
 
     private Map<Path, Object> reloadIfChanged(WatchedCertificates entry, Map<Path, Object> lastFingerprints) {

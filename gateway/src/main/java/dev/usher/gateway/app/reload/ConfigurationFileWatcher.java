@@ -49,16 +49,29 @@ public final class ConfigurationFileWatcher {
 
     /// Whether the configuration should be reloaded. Called regularly.
     boolean hasChanged() {
+        if (isUntouched()) {
+            lastFingerprints = contentFingerprints;
+            return false;
+        }
         var fingerprints = fingerprints(contents.keySet());
         boolean settled = fingerprints.equals(lastFingerprints);
         lastFingerprints = fingerprints;
-        if (!settled || fingerprints.equals(contentFingerprints)) {
+        if (!settled) {
             return false;
         }
         var before = contents;
         contents = readFiles();
         contentFingerprints = contents.keySet().equals(fingerprints.keySet()) ? fingerprints : Map.of();
         return !contents.equals(before);
+    }
+
+    private boolean isUntouched() {
+        for (var known : contentFingerprints.entrySet()) {
+            if (!fingerprint(known.getKey()).equals(known.getValue())) {
+                return false;
+            }
+        }
+        return !contentFingerprints.isEmpty();
     }
 
     /// Fingerprints files by modification time, size and inode, to detect that one was written, replaced,

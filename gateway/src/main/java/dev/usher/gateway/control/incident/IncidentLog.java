@@ -72,7 +72,12 @@ public final class IncidentLog {
     public void observe(GatewayOverview overview) {
         var tracker = new IncidentTracker(self, overview);
         onStep(List.of(), tracker.ifKilled());
-        overview.afterEachStep(() -> onStep(tracker.onStep(), tracker.ifKilled()));
+        overview.afterEachStep(() -> {
+            var grown = tracker.onStep();
+            if (!overview.isAtRest() || isRoundDue(0)) {
+                onStep(grown, tracker.ifKilled());
+            }
+        });
     }
 
     /// From now on, an end without [#stop] is unclean.
@@ -86,11 +91,14 @@ public final class IncidentLog {
     private synchronized void onStep(List<Incident> grown, Incident next) {
         writer.add(grown);
         ifKilled = next;
-        boolean due =
-                writer.hasWork() || next.amount() != writtenAmount || ticker.nanos() - writtenNanos >= ALIVE_NANOS;
-        if (writing && due && round.isDone()) {
+        if (writing && isRoundDue(next.amount()) && round.isDone()) {
             startRound(next);
         }
+    }
+
+    /// @param inMemory how many messages the end of the process would lose
+    private synchronized boolean isRoundDue(long inMemory) {
+        return writer.hasWork() || inMemory != writtenAmount || ticker.nanos() - writtenNanos >= ALIVE_NANOS;
     }
 
     private void startRound(Incident next) {

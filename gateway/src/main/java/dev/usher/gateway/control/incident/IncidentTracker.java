@@ -26,6 +26,10 @@ final class IncidentTracker {
 
     /// Must be called once for each step. Returns the incidents that have begun or grown.
     List<Incident> onStep() {
+        if (overview.isAtRest()) {
+            listeners.values().forEach(ListenerEpisodes::skipStep);
+            return List.of();
+        }
         var figures = overview.listeners();
         listeners.keySet().retainAll(figures.stream().map(ListenerFigures::name).collect(Collectors.toSet()));
         return figures.stream()

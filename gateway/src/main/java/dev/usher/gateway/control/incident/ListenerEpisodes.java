@@ -33,6 +33,10 @@ final class ListenerEpisodes {
         this.newEpisode = newEpisode;
     }
 
+    void skipStep() {
+        step++;
+    }
+
     /// Returns the incidents that have grown with the last step of `listener`.
     List<Incident> onStep(ListenerFigures listener) {
         step++;

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.reconcile;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
 import dev.usher.gateway.control.roster.RosterWatchTarget;
 import dev.usher.gateway.control.store.ClusterGrowth;
@@ -13,6 +14,7 @@ import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,10 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     private final Map<ClusterName, WatchedCluster> watchers = new HashMap<>();
     private List<ClusterSidecars> clusters = List.of();
     private Map<ClusterName, ClusterGrowth> growths = Map.of();
-    private boolean started;
     private boolean closed;
+
+    /// Null before the start.
+    private @Nullable Timers timers;
 
     /// How to connect to a cluster's sidecars.
     private record ConnectionSettings(
@@ -51,8 +55,8 @@ public final class RosterWatcherRegistry implements AutoCloseable {
 
     /// Starts watching. To be called once the gateway listens: loading Hazelcast takes a third of the CPU time
     /// of a start, and until a roster is read the health checks suffice.
-    public synchronized void start() {
-        started = true;
+    public synchronized void start(Timers searchTimers) {
+        timers = searchTimers;
         updateClusters(clusters);
     }
 
@@ -64,7 +68,7 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     /// Watches the rosters of exactly these sidecars.
     synchronized void updateClusters(List<ClusterSidecars> next) {
         clusters = List.copyOf(next);
-        if (!started || closed) {
+        if (timers == null || closed) {
             return;
         }
         var unmatched = new HashMap<>(watchers);
@@ -98,7 +102,7 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         var target = new RosterWatchTarget(cluster.name(), connection.sidecars, connection.newcomers, keys);
         var watcher = old == null ? new HazelcastRosterWatcher(target, ticker, listener) : old.watcher;
         if (old == null) {
-            watcher.start();
+            watcher.start(Objects.requireNonNull(timers));
         } else {
             watcher.updateTarget(target);
         }

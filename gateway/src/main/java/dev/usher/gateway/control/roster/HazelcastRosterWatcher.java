@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.time.OnDemandTask;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
@@ -33,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It has a mesh and Hazelcast clients only while [SidecarPortCheck] sees sidecars.
 ///
-/// It reads every second, and at once after each event of Hazelcast. Events alone do not suffice, as a
+/// It then reads every second, and at once after each event of Hazelcast. Events alone do not suffice, as a
 /// client misses some right after it connected. While the cluster cannot be reached the last entries stay,
 /// marked as not connected. They also stay when the cluster's Directors change. *Thread-safe:* all state is
-/// confined to its thread, except for two flags and the counts.
+/// confined to its thread, except for the volatile fields and the counts.
 public final class HazelcastRosterWatcher implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HazelcastRosterWatcher.class.getName());
@@ -65,9 +66,12 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
 
     private final AtomicLong refusals = new AtomicLong();
 
+    private final OnDemandTask nextRead;
     private volatile boolean closed;
+    private volatile boolean connected;
+    private volatile RosterWatchTarget target;
+    private volatile Timers.@Nullable ScheduledTask search;
 
-    private RosterWatchTarget target;
     private @Nullable SidecarMeshNode mesh;
     private @Nullable RosterClients clients;
     private @Nullable LastReadClusterRoster lastRoster;
@@ -97,19 +101,23 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         this.lastReadNanos = ticker.nanos();
         this.executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("roster-" + cluster).factory());
+        this.nextRead = new OnDemandTask(Timers.on(executor), READ_INTERVAL, () -> {
+            readSafely();
+            return false;
+        });
     }
 
     /// Starts reading, and returns at once.
-    public void start() {
-        Timers.on(executor).every(READ_INTERVAL, this::poll);
-        executor.execute(this::poll);
-    }
-
-    private void poll() {
-        if (clients == null || !clients.isConnected()) {
-            ports.startRound(target);
-        }
-        readSafely();
+    ///
+    /// @param timers those of the health checks, so that the search for sidecars shares their wake-ups
+    public void start(Timers timers) {
+        ports.startRound(target);
+        search = timers.every(READ_INTERVAL, () -> {
+            if (!connected) {
+                ports.startRound(target);
+            }
+        });
+        requestRead();
     }
 
     /// Replaces Directors, addresses and keys of the same cluster. New keys are used at once; entries
@@ -169,6 +177,10 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     public void close() {
         // An event that is being handled may still request a reading, which would create another client.
         closed = true;
+        var running = search;
+        if (running != null) {
+            running.cancel();
+        }
         executor.execute(this::closeConnections);
         executor.shutdown();
     }
@@ -227,6 +239,9 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "roster of " + cluster + ": internal error while reading", e);
         }
+        if (hasPermit || ports.seenRecently()) {
+            nextRead.request();
+        }
     }
 
     private void readRoster() {
@@ -250,6 +265,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         } catch (RuntimeException | TimeoutException e) {
             LOG.log(Level.DEBUG, "roster of " + cluster + ": not read", e);
         }
+        connected = available;
         logPresence(members.size());
         var roster = new LastReadClusterRoster(
                 cluster,

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.probe.Probe;
 import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeThreads;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.RosterConstants;
@@ -9,8 +10,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Tells whether a cluster may have sidecars, by whether one of their ports accepts a connection. That needs no
-/// platform thread and no open socket, unlike a Hazelcast client and a mesh. *Confined to the watcher's thread;
-/// attempts run on others, and set one volatile field.*
+/// platform thread and no open socket, unlike a Hazelcast client and a mesh. *Thread-safe:* rounds start on one
+/// thread, and attempts set one volatile field.
 final class SidecarPortCheck {
 
     /// Longer than a restart of all sidecars, so that they find the same client.
@@ -53,7 +54,7 @@ final class SidecarPortCheck {
             int port = target.security() instanceof SidecarToSidecarEncryption.Plaintext
                     ? RosterConstants.clientPort(sidecar.port())
                     : sidecar.port();
-            Thread.ofVirtual().name("roster-search").start(() -> tryPort(sidecar.address(), port));
+            ProbeThreads.SHARED.execute(() -> tryPort(sidecar.address(), port));
         }
     }
 

@@ -65,8 +65,10 @@ public final class Taps {
     }
 
     synchronized void onSecond() {
-        kept.values().forEach(Tap::onSecond);
-        publish();
+        if (!kept.isEmpty()) {
+            kept.values().forEach(Tap::onSecond);
+            publish();
+        }
     }
 
     private void publish() {

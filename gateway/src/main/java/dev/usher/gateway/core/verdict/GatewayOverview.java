@@ -16,6 +16,9 @@ public interface GatewayOverview {
     /// must not block.
     void afterEachStep(Runnable observer);
 
+    /// Whether the last step has left the verdict as it was, as nothing has happened for a minute or since the start.
+    boolean isAtRest();
+
     /// When the last step ended.
     long measuredEpochMillis();
 

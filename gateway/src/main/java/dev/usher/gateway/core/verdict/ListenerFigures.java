@@ -58,6 +58,10 @@ public record ListenerFigures(
             return withTroubles(each -> each.cluster() == null ? each.at(cluster) : each);
         }
 
+        public Step lasting(double time) {
+            return new Step(time, flow, troubles, held, waiting, spooled, spoolBytes, obstacle, suspect, slowed);
+        }
+
         public Step withTroubles(UnaryOperator<Trouble> change) {
             var changed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach(

@@ -181,6 +181,11 @@ public final class ListenerCounts {
                 totals.of(Count.POSSIBLY_LOST));
     }
 
+    /// Whether [#endStep] would return nothing but the last balance.
+    public synchronized boolean isStepEmpty(long kernelDrops) {
+        return kernelDrops == kernelDropsAtLastStep && tally.isEmpty() && !totals.hasGrownSince(atLastStep);
+    }
+
     /// @param kernelDrops how many datagrams the kernel has dropped so far
     public synchronized Step endStep(long kernelDrops) {
         var now = totals.read();

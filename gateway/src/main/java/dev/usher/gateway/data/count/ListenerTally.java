@@ -160,6 +160,19 @@ public final class ListenerTally {
         return waitingRequests;
     }
 
+    /// Whether nothing was counted or noted. Senders are only counted together with an amount or a trouble.
+    public boolean isEmpty() {
+        return in.count() == 0
+                && in.bytes() == 0
+                && waitingRequests == 0
+                && troubles.isEmpty()
+                && slowed.isEmpty()
+                && held.isEmpty()
+                && obstacle == null
+                && suspect == null
+                && withoutSeparator == null;
+    }
+
     /// Also completes [#addresses] of `other`, which lags behind while it has many senders.
     public void addAll(ListenerTally other) {
         if (other.crowd != null) {

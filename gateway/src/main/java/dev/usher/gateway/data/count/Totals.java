@@ -27,6 +27,15 @@ public final class Totals {
         return new Reading(index -> adders[index].sum());
     }
 
+    boolean hasGrownSince(Reading earlier) {
+        for (int index = 0; index < adders.length; index++) {
+            if (adders[index].sum() != earlier.values[index]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @SuppressWarnings("EnumOrdinal") // Never stored.
     private static int index(Count count) {
         return count.ordinal();

@@ -3,7 +3,9 @@ package dev.usher.gateway.data.director;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -242,11 +244,14 @@ public final class DirectorRuntimeState {
     }
 
     /// How its services that are in rotation close syslog connections.
-    public Stream<CloseJudge.Manner> closeManners() {
-        return endpoints.values().stream()
-                .filter(endpoint -> passesHealthChecks() && endpoint.ejection() == null)
-                .map(EndpointHealth::confirmedManner)
-                .distinct();
+    public Set<CloseJudge.Manner> closeManners() {
+        var manners = EnumSet.noneOf(CloseJudge.Manner.class);
+        for (var endpoint : endpoints.values()) {
+            if (passesHealthChecks() && endpoint.ejection() == null) {
+                manners.add(endpoint.confirmedManner());
+            }
+        }
+        return manners;
     }
 
     /// Whether the Director still has `endpoint`.

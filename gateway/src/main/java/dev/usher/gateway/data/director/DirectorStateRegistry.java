@@ -4,9 +4,9 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +41,13 @@ public final class DirectorStateRegistry {
 
     public Collection<DirectorRuntimeState> all() {
         var present = retained;
-        return states.entrySet().stream()
-                .filter(entry -> present == null || present.contains(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .toList();
+        var all = new ArrayList<DirectorRuntimeState>();
+        states.forEach((key, state) -> {
+            if (present == null || present.contains(key)) {
+                all.add(state);
+            }
+        });
+        return all;
     }
 
     public int size() {

@@ -39,6 +39,9 @@ public final class ListenerLoopGuard {
     /// The targets that had an address and closed no cycle. They keep their traffic when another target closes one.
     private Set<Target> established = Set.of();
 
+    /// Whether a Director has the port number of a listener. Only then can a change of addresses close a loop.
+    private boolean portsMatch;
+
     /// @param onChange called when an endpoint begins or ceases to loop; must not block
     public ListenerLoopGuard(List<ListenerSettings> listeners, DirectorStateRegistry states, Runnable onChange) {
         this.listeners = listeners;
@@ -48,11 +51,12 @@ public final class ListenerLoopGuard {
 
     public synchronized void start(Timers timers) {
         setListeners(listeners);
-        timers.every(INTERVAL, this::update);
+        timers.every(INTERVAL, this::updateIfGuarding);
     }
 
     public synchronized void setListeners(List<ListenerSettings> next) {
         listeners = next;
+        portsMatch = true;
         for (var listener : next) {
             // At once, unless its address is a name that is not resolved yet.
             var _ = HostLookup.of(listener.address().host()).firstLookup().thenRun(this::update);
@@ -65,11 +69,18 @@ public final class ListenerLoopGuard {
         update();
     }
 
+    private synchronized void updateIfGuarding() {
+        if (portsMatch) {
+            update();
+        }
+    }
+
     private synchronized void update() {
         var loops = new ListenerLoops(listeners, this::membersOf, this::devicesOf);
+        portsMatch = !loops.isEmpty();
         var nowGuarded = new HashSet<EndpointHealth>();
         var nowEstablished = new HashSet<Target>();
-        if (!loops.isEmpty()) {
+        if (portsMatch) {
             var order = Comparator.comparing((Target target) -> !established.contains(target))
                     .thenComparing(this::isDiscovered);
             loops.checks(order, host -> HostLookup.of(host).addresses(), MachineAddresses.read())

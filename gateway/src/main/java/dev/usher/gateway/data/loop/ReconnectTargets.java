@@ -73,6 +73,10 @@ public final class ReconnectTargets {
         return cluster.bitsOf(taken);
     }
 
+    public boolean isEmpty() {
+        return targets.isEmpty();
+    }
+
     /// Forgets the targets of Agents that did not come back to this gateway.
     public void expire(long addedBeforeNanos) {
         for (var key : targets.keySet()) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.foundation.time.OnDemandTask;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.RebalanceSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -42,12 +43,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the long-lived streams of all event loops, and moves them as the [RebalancePlanner] of each service says.
 ///
-/// *Confined to the timers' thread,* except [#request]. It never waits for an event loop.
+/// *Confined to the timers' thread,* except [#request] and [#onDirectorChanged]. It never waits for an event loop.
 public final class StreamRebalancer {
     private static final Duration PERIOD = Duration.ofMillis(250);
 
-    /// Counting visits every connection, so outside a round it happens in one of so many periods, for the metric.
-    private static final int PERIODS_PER_COUNT = 8;
+    /// Counting visits every connection, so outside a round it happens only this often, for the metric.
+    private static final Duration COUNT_INTERVAL = Duration.ofSeconds(2);
 
     private final EventLoops loops;
     private final ProcessCondition condition;
@@ -57,7 +58,7 @@ public final class StreamRebalancer {
     private Map<ServiceKey, RebalancePlanner<DirectorRuntimeState>> planners = Map.of();
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
-    private long periods;
+    private volatile @Nullable OnDemandTask periods;
     private long countedVersion = -1;
     private boolean hasStreams;
     private boolean settled;
@@ -105,26 +106,45 @@ public final class StreamRebalancer {
         this.targets = targets;
     }
 
-    public Timers.ScheduledTask start(Timers timers) {
-        return timers.every(PERIOD, this::runPeriod);
+    public void start(Timers timers) {
+        periods = new OnDemandTask(timers, PERIOD, () -> runPeriod(false));
+        shared.snapshots().onPublished(_ -> resume());
+        timers.every(COUNT_INTERVAL, () -> {
+            if (runPeriod(true)) {
+                resume();
+            }
+        });
+        resume();
+    }
+
+    /// To be called when a Director has become healthy or unhealthy.
+    public void onDirectorChanged() {
+        resume();
+    }
+
+    private void resume() {
+        var task = periods;
+        if (task != null) {
+            task.request();
+        }
     }
 
     /// Starts a round for each service of `cluster`, if that exists.
     public void request(ClusterName cluster) {
         if (shared.snapshots().current().cluster(cluster) != null) {
             requests.add(cluster);
+            resume();
         }
     }
 
-    private void runPeriod() {
+    /// Returns whether another period must follow.
+    private boolean runPeriod(boolean countIsDue) {
         if (condition.shuttingDown()) {
-            return;
+            return false;
         }
         long now = shared.ticker().nanos();
         var snapshot = shared.snapshots().current();
         targets.expire(now - RebalancePlanner.RECONNECT_NANOS);
-        periods++;
-        boolean countIsDue = periods % PERIODS_PER_COUNT == 0;
         boolean steady = (settled || !hasStreams && !countIsDue) && isSteady(snapshot);
         var due = steady ? Set.<ServiceKey>of() : observe(snapshot, now);
 
@@ -140,6 +160,7 @@ public final class StreamRebalancer {
             // Queued behind the moves, so that no stream is picked twice.
             counting = loops.collectAll(this::count);
         }
+        return steadyVersion < 0 || !settled && hasStreams || counting != null || !targets.isEmpty();
     }
 
     private boolean mayCountDiffer(ConfigurationSnapshot snapshot) {

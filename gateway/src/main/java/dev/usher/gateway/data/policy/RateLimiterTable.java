@@ -62,6 +62,8 @@ final class RateLimiterTable {
     }
 
     void removeUnused(long nowNanos) {
-        limiters.values().removeIf(limiter -> limiter.isUnused(nowNanos));
+        if (!limiters.isEmpty()) {
+            limiters.values().removeIf(limiter -> limiter.isUnused(nowNanos));
+        }
     }
 }

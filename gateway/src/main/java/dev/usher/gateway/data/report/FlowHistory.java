@@ -25,12 +25,17 @@ final class FlowHistory {
                     Math.min(endEpochMillis, (step + 1) * span.stepMillis) - Math.max(start, step * span.stepMillis);
             steps.merge(step, flow.times((double) overlap / millis), ListenerFlow::plus);
         }
+        retainSpan(last);
+    }
+
+    private void retainSpan(long last) {
         steps.headMap(last - span.steps).clear();
         // The clock may have been set back.
         steps.tailMap(last, false).clear();
     }
 
-    Map<Long, ListenerFlow> steps() {
+    Map<Long, ListenerFlow> steps(long endEpochMillis) {
+        retainSpan(endEpochMillis / span.stepMillis);
         return new TreeMap<>(steps);
     }
 }

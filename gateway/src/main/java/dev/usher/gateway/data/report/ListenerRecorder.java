@@ -45,6 +45,9 @@ final class ListenerRecorder {
     private @Nullable SuspectMessages lastSuspect;
     private long stepsSinceSuspect;
 
+    /// How many of the last steps have counted nothing, and ended with nothing in memory or in the spool.
+    private long idleSteps;
+
     ListenerRecorder(ListenerContext listener) {
         this.name = listener.name;
         this.meters = listener.meters;
@@ -56,19 +59,38 @@ final class ListenerRecorder {
     }
 
     ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool, boolean shortOfMemory) {
-        var counted = meters.counts.endStep(meters.kernelDrops());
-        var tally = counted.tally();
-        var step = stepOf(counted, millis / 1000.0, spool == null ? 0 : spool.bytes());
-        step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
-        step = shortOfMemory ? step.withTroubles(Trouble::whileShortOfMemory) : step;
+        long kernelDrops = meters.kernelDrops();
+        boolean empty =
+                meters.counts.isStepEmpty(kernelDrops) && (spool == null || spool.state() == SpoolBacklog.State.EMPTY);
+        if (empty && isIdle()) {
+            append(steps, steps.getLast().lasting(millis / 1000.0), ListenerFigures.STEPS);
+            idleSteps++;
+        } else {
+            var counted = meters.counts.endStep(kernelDrops);
+            var step = stepOf(counted, millis / 1000.0, spool == null ? 0 : spool.bytes());
+            step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
+            step = shortOfMemory ? step.withTroubles(Trouble::whileShortOfMemory) : step;
+            record(step, counted.tally(), millis, epochMillis);
+            // Something may have been counted since the first look.
+            empty &= counted.tally().isEmpty() && step.flow().equals(ListenerFlow.IDLE);
+            idleSteps = empty && step.waiting() == 0 && step.spooled() == 0 ? idleSteps + 1 : 0;
+        }
         meters.counts.senders.endStep(epochMillis);
+        return new ListenerFigures(name, unit, clusters, hasDelivered, List.copyOf(steps), spool);
+    }
+
+    /// Whether all steps that it keeps are idle, so that a further idle one changes no figure.
+    boolean isIdle() {
+        return idleSteps > 0 && idleSteps >= steps.size();
+    }
+
+    private void record(ListenerFigures.Step step, ListenerTally tally, long millis, long epochMillis) {
         hasDelivered |= step.flow().delivered().bytes() > 0;
         append(steps, step, ListenerFigures.STEPS);
         append(present, tally, ListenerFigures.PRESENT_STEPS);
         for (var span : HistorySpan.values()) {
             history(span).add(step.flow(), millis, epochMillis);
         }
-        return new ListenerFigures(name, unit, clusters, hasDelivered, List.copyOf(steps), spool);
     }
 
     private ListenerFigures.Step stepOf(ListenerCounts.Step counted, double seconds, long spoolBytes) {

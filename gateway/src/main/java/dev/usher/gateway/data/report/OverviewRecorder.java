@@ -2,6 +2,7 @@ package dev.usher.gateway.data.report;
 
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
@@ -19,6 +20,7 @@ import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
 import dev.usher.gateway.core.verdict.UnusualClose;
 import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.director.FallbackSwitch;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
@@ -37,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Ends a step of all listeners every two seconds, and publishes the verdict.
 ///
@@ -62,6 +65,19 @@ public final class OverviewRecorder implements GatewayOverview {
     private volatile long measuredEpochMillis;
     private volatile List<ListenerFigures> listeners = List.of();
     private volatile List<Finding> findings = List.of(TrafficVerdict.allDelivered(Map.of()));
+
+    private @Nullable Configuration followed;
+    private Set<ClusterName> routed = Set.of();
+    private @Nullable Calm calm;
+    private boolean atRest;
+
+    private record Configuration(long snapshotVersion, List<ListenerSettings> listeners) {}
+
+    /// All that the verdict depends on while no listener has traffic and all Directors serve.
+    private record Calm(
+            Configuration configuration,
+            Map<ClusterName, Map<UnusualClose, List<DirectorName>>> unusualCloses,
+            List<Finding> upkeep) {}
 
     public OverviewRecorder(
             DataPlaneDependencies shared,
@@ -103,54 +119,105 @@ public final class OverviewRecorder implements GatewayOverview {
     /// To be called when the event loops have handed over their tallies.
     public synchronized void endStepAndLog() {
         endStep();
-        log.onVerdict(findings, measuredNanos);
+        if (!atRest) {
+            log.onVerdict(findings, measuredNanos);
+        }
     }
 
     private synchronized void endStep() {
+        var configuration = currentConfiguration();
+        if (!configuration.equals(followed)) {
+            routed = followConfiguration();
+            followed = configuration;
+        }
+        var used = new HashMap<ListenerName, SpoolBacklog>();
+        var orphans = new ArrayList<SpoolBacklog>();
+        for (var spool : spools.get()) {
+            if (spool.state() == SpoolBacklog.State.ORPHANED) {
+                orphans.add(spool);
+            } else {
+                used.putIfAbsent(spool.listener(), spool);
+            }
+        }
+        boolean idle = endStepOfListeners(used);
+        var notes = upkeep.get();
+        var calmBefore = calm;
+        calm = idle && orphans.isEmpty() && areAllDirectorsServing()
+                ? new Calm(configuration, unusualCloses(), notes)
+                : null;
+        atRest = calm != null && calm.equals(calmBefore) && !findings.getFirst().needsAttention();
+        if (!atRest) {
+            var others = Stream.concat(
+                    notes.stream(), recorders.values().stream().flatMap(ListenerRecorder::missingSeparator));
+            findings = TrafficVerdict.of(listeners, clusters(), orphans, configuration.listeners, others.toList());
+        }
+        observers.forEach(Timers::runAndLogExceptions);
+    }
+
+    /// Returns whether all listeners are idle.
+    private boolean endStepOfListeners(Map<ListenerName, SpoolBacklog> backlogs) {
         long nowNanos = shared.ticker().nanos();
         long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nowNanos - measuredNanos));
         long epochMillis = shared.ticker().epochMillis();
-        var routed = followConfiguration();
-        var byOrphaned = spools.get().stream()
-                .collect(Collectors.partitioningBy(spool -> spool.state() == SpoolBacklog.State.ORPHANED));
-        var used = byOrphaned.getOrDefault(false, List.of()).stream()
-                .collect(Collectors.toMap(SpoolBacklog::listener, spool -> spool, (one, _) -> one));
         // A refusal at the very end of a step is tallied in the next one.
         boolean shortOfMemory = memory.wasShortWithin(ListenerFigures.STEP.plusMillis(millis));
         var figures = new ArrayList<ListenerFigures>();
-        recorders.forEach(
-                (name, recorder) -> figures.add(recorder.endStep(millis, epochMillis, used.get(name), shortOfMemory)));
-        figures.removeIf(each -> !listening.containsKey(each.name())
-                && each.steps().stream()
-                        .allMatch(
-                                step -> step.troubles().isEmpty() && step.held().isEmpty()));
+        boolean idle = true;
+        for (var each : recorders.entrySet()) {
+            var next = each.getValue().endStep(millis, epochMillis, backlogs.get(each.getKey()), shortOfMemory);
+            idle &= each.getValue().isIdle();
+            if (listening.containsKey(next.name()) || hasTrouble(next)) {
+                figures.add(next);
+            }
+        }
         measuredNanos = nowNanos;
         measuredEpochMillis = epochMillis;
         listeners = List.copyOf(figures);
-        var settings =
-                listening.values().stream().map(ListenerContext::settings).toList();
-        var others = Stream.concat(
-                upkeep.get().stream(), recorders.values().stream().flatMap(ListenerRecorder::missingSeparator));
-        findings = TrafficVerdict.of(
-                figures, clusters(routed), byOrphaned.getOrDefault(true, List.of()), settings, others.toList());
-        observers.forEach(Timers::runAndLogExceptions);
+        return idle;
+    }
+
+    private static boolean hasTrouble(ListenerFigures listener) {
+        return listener.steps().stream()
+                .anyMatch(step -> !step.troubles().isEmpty() || !step.held().isEmpty());
+    }
+
+    private boolean areAllDirectorsServing() {
+        for (var director : shared.directorStates().all()) {
+            if (director.healthStatus().health() != DirectorHealth.UP) {
+                return false;
+            }
+        }
+        for (var fallback : shared.meters().fallbacks.values()) {
+            if (fallback.isActive()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Configuration currentConfiguration() {
+        var settings = new ArrayList<ListenerSettings>();
+        for (var listener : listening.values()) {
+            settings.add(listener.settings());
+        }
+        return new Configuration(shared.snapshots().current().version(), settings);
     }
 
     /// Returns the clusters to which routes lead.
     private Set<ClusterName> followConfiguration() {
-        var routed = new LinkedHashSet<ClusterName>();
+        var reached = new LinkedHashSet<ClusterName>();
         for (var listener : listening.values()) {
             var policy = listener.policy();
             var routes = policy == null ? listener.settings().routes() : policy.routes();
             recorders
                     .computeIfAbsent(listener.name, _ -> new ListenerRecorder(listener))
                     .configure(listener.unit(), routes);
-            RoutingRule.servicesOf(routes).forEach(service -> routed.add(service.cluster()));
+            RoutingRule.servicesOf(routes).forEach(service -> reached.add(service.cluster()));
         }
-        return routed;
+        return reached;
     }
 
-    private List<ClusterFigures> clusters(Set<ClusterName> routed) {
+    private List<ClusterFigures> clusters() {
         var snapshot = shared.snapshots().current();
         var directors =
                 shared.meters().directorStatuses().stream().collect(Collectors.groupingBy(DirectorStatus::cluster));
@@ -176,28 +243,36 @@ public final class OverviewRecorder implements GatewayOverview {
     private Map<ClusterName, Map<UnusualClose, List<DirectorName>>> unusualCloses() {
         var closes = new HashMap<ClusterName, Map<UnusualClose, List<DirectorName>>>();
         for (var director : shared.directorStates().all()) {
-            director.closeManners()
-                    .flatMap(OverviewRecorder::ifUnusual)
-                    .forEach(close -> closes.computeIfAbsent(director.cluster(), _ -> new TreeMap<>())
+            for (var manner : director.closeManners()) {
+                var close = ifUnusual(manner);
+                if (close != null) {
+                    closes.computeIfAbsent(director.cluster(), _ -> new TreeMap<>())
                             .computeIfAbsent(close, _ -> new ArrayList<>())
-                            .add(director.name()));
+                            .add(director.name());
+                }
+            }
         }
         return closes;
     }
 
-    private static Stream<UnusualClose> ifUnusual(CloseJudge.Manner manner) {
+    private static @Nullable UnusualClose ifUnusual(CloseJudge.Manner manner) {
         return switch (manner) {
-            case IN_ORDER -> Stream.empty();
-            case NEVER -> Stream.of(UnusualClose.NEVER);
-            case LATE -> Stream.of(UnusualClose.LATE);
-            case RESET -> Stream.of(UnusualClose.RESET);
-            case ONE_AT_A_TIME -> Stream.of(UnusualClose.ONE_AT_A_TIME);
+            case IN_ORDER -> null;
+            case NEVER -> UnusualClose.NEVER;
+            case LATE -> UnusualClose.LATE;
+            case RESET -> UnusualClose.RESET;
+            case ONE_AT_A_TIME -> UnusualClose.ONE_AT_A_TIME;
         };
     }
 
     @Override
     public synchronized void afterEachStep(Runnable observer) {
         observers.add(observer);
+    }
+
+    @Override
+    public synchronized boolean isAtRest() {
+        return atRest;
     }
 
     @Override
@@ -222,7 +297,7 @@ public final class OverviewRecorder implements GatewayOverview {
                 recorders.entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
-                                each -> each.getValue().history(span).steps())));
+                                each -> each.getValue().history(span).steps(measuredEpochMillis))));
     }
 
     @Override

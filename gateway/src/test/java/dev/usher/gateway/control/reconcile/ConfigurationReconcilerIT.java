@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -100,7 +101,7 @@ class ConfigurationReconcilerIT {
                 () -> new AccessTokenLifecycle.DeclaredConfiguration(configuration.clusters(), Set.of()),
                 ticker,
                 new SecureRandom());
-        rosterWatchers.start();
+        rosterWatchers.start(Timers.on(ForkJoinPool.commonPool()));
         var timers = Timers.on(scheduler);
         this.reconciler = new ConfigurationReconciler(
                 configuration,

@@ -7,6 +7,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +61,7 @@ class HazelcastRosterWatcherIT {
 
     @Test
     void reportsMembersAndEntriesFromFirstJoinToLastLeave() throws InterruptedException {
-        watcher.start();
+        watcher.start(Timers.on(ForkJoinPool.commonPool()));
         assertThat(await("first reading", roster -> true).connected()).isFalse();
         assertThat(countClientThreads()).as("threads without sidecars").isZero();
 
@@ -90,7 +92,7 @@ class HazelcastRosterWatcherIT {
     @Test
     void keepsTheLastEntriesWhileTheClusterIsDown() throws InterruptedException {
         sidecars.joinAll();
-        watcher.start();
+        watcher.start(Timers.on(ForkJoinPool.commonPool()));
         sidecars.publish(3, DirectorState.HEALTHY);
         await("all present", roster -> roster.presentDirectors() == 3 && hasState(roster, THIRD, State.HEALTHY));
 
@@ -111,7 +113,7 @@ class HazelcastRosterWatcherIT {
     @Tag("soak")
     void keepsEntriesWhenDirectorsAreReplaced() throws InterruptedException {
         sidecars.joinAll();
-        watcher.start();
+        watcher.start(Timers.on(ForkJoinPool.commonPool()));
         sidecars.publish(1, DirectorState.HEALTHY);
         sidecars.publish(3, DirectorState.HEALTHY);
         await(
@@ -138,7 +140,7 @@ class HazelcastRosterWatcherIT {
                 .map(each -> new SidecarMeshAddress(each.name(), each.address(), FreePorts.reserveConsecutive(2)))
                 .toList();
         try (var movedWatcher = new HazelcastRosterWatcher(target(before), ticker, rosters::add)) {
-            movedWatcher.start();
+            movedWatcher.start(Timers.on(ForkJoinPool.commonPool()));
             await("not connected at the old addresses", roster -> !roster.connected());
             sidecars.joinAll();
 
@@ -161,7 +163,7 @@ class HazelcastRosterWatcherIT {
                     connected.countDown();
                 }
             });
-            closedWatcher.start();
+            closedWatcher.start(Timers.on(ForkJoinPool.commonPool()));
             assertThat(connected.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             closedWatcher.close();
         }
@@ -177,7 +179,7 @@ class HazelcastRosterWatcherIT {
         var target = target(List.of(new SidecarMeshAddress("director-1", "127.0.0.1", port)));
         try (var limited = new HazelcastRosterWatcher(target, time, rosters::add, permits)) {
             try (var _ = new ServerSocket(RosterConstants.clientPort(port), 10, InetAddress.getLoopbackAddress())) {
-                limited.start();
+                limited.start(Timers.on(ForkJoinPool.commonPool()));
                 Eventually.holds(
                         "refused", LIMIT, () -> limited.rejectionCounts().containsKey("limit"));
                 assertThat(countClientThreads()).isZero();
@@ -197,7 +199,7 @@ class HazelcastRosterWatcherIT {
     @Test
     void deserialisesNoJavaObjects() throws InterruptedException {
         sidecars.joinAll();
-        watcher.start();
+        watcher.start(Timers.on(ForkJoinPool.commonPool()));
         sidecars.publish(1, DirectorState.HEALTHY);
         await("entry of the first", roster -> hasState(roster, FIRST, State.HEALTHY));
         DeserialisationDetector.READ.set(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.app.SidecarCluster;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +96,7 @@ class MeshOnTheWireIT {
             for (int number = 1; number <= 3; number++) {
                 cluster.start(number);
             }
-            watcher.start();
+            watcher.start(Timers.on(ForkJoinPool.commonPool()));
             Eventually.holds("all three entries are read", LIMIT, this::threeEntriesRead);
 
             assertThat(reachablePorts()).isEqualTo(coordinationPorts(cluster));

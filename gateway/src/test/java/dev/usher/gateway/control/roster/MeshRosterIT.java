@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry.State;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +90,7 @@ class MeshRosterIT {
             this.cluster = new ClusterName(cluster.name());
             var target = new RosterWatchTarget(this.cluster, cluster.peers(), security);
             watcher = new HazelcastRosterWatcher(target, Ticker.system(), last::set);
-            watcher.start();
+            watcher.start(Timers.on(ForkJoinPool.commonPool()));
         }
 
         LastReadClusterRoster last() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.membership.app.SidecarCluster;
 import dev.usher.membership.app.SidecarCluster.Tls;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,7 @@ class RosterWatchCostIT {
             }
         });
         watchers.add(watcher);
-        watcher.start();
+        watcher.start(Timers.on(ForkJoinPool.commonPool()));
         Eventually.holds("the watcher has read an entry", LIMIT, () -> connected.get() == watchers.size());
     }
 

@@ -2,8 +2,10 @@ package dev.usher.gateway.control.roster;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ class SplitRosterIT {
                 var watcher = new HazelcastRosterWatcher(
                         sidecars.target(), Ticker.system(), roster -> present.set(roster.presentDirectors()))) {
             sidecars.joinApart(List.of(1));
-            watcher.start();
+            watcher.start(Timers.on(ForkJoinPool.commonPool()));
             Eventually.holds("the gateway sees one", LIMIT, () -> present.get() == 1);
 
             sidecars.joinApart(List.of(2, 3));

@@ -7,19 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.ListenerFigures;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.report.OverviewRecorder;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What ends the rest of an event loop or of a silent connection.
+/// What ends the rest of an event loop, of a silent connection or of the verdict.
 class RestIT {
 
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
@@ -110,6 +115,69 @@ class RestIT {
 
             assertThat(device.getInputStream().read()).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void aRefusalEndsTheRestOfTheVerdict() throws IOException {
+        try (var gateway = options("protocol: tcp, token: first_line")
+                .token("one", "right", Long.MAX_VALUE)
+                .start()) {
+            var overview = awaitRestingVerdict(gateway);
+
+            try (var device = connect(gateway.port())) {
+                write(device, "Bearer wrong\n");
+                assertThat(gateway.logEntry(0).cause()).isNotNull();
+            }
+            overview.measureNow();
+
+            assertThat(overview.isAtRest()).isFalse();
+            assertThat(overview.listeners().getFirst().presentFlow().refused().count())
+                    .isPositive();
+            for (int step = 0; step <= ListenerFigures.STEPS; step++) {
+                overview.measureNow();
+            }
+            assertThat(overview.isAtRest()).isTrue();
+            assertThat(overview.listeners().getFirst().steps())
+                    .hasSize(ListenerFigures.STEPS)
+                    .allMatch(step -> step.troubles().isEmpty());
+        }
+    }
+
+    @Test
+    void aFailedDirectorEndsTheRestOfTheVerdict() throws IOException {
+        try (var gateway = options("protocol: tcp").start()) {
+            var overview = awaitRestingVerdict(gateway);
+
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            overview.measureNow();
+            assertThat(overview.findings().getFirst().state()).isEqualTo(Finding.State.DIRECTORS_OUT);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+            overview.measureNow();
+            assertThat(overview.findings().getFirst().state()).isEqualTo(Finding.State.ALL_DELIVERED);
+        }
+    }
+
+    @Test
+    void aNoteOfTheControlPlaneEndsTheRestOfTheVerdict() throws IOException {
+        try (var gateway = options("protocol: tcp").start()) {
+            var overview = awaitRestingVerdict(gateway);
+            var note = Finding.note(Finding.State.UPKEEP, Finding.Subject.GATEWAY, new Finding.Words("a", "b", "c"));
+
+            overview.include(() -> List.of(note));
+            overview.measureNow();
+
+            assertThat(overview.findings()).contains(note);
+        }
+    }
+
+    private static OverviewRecorder awaitRestingVerdict(TestGateway gateway) {
+        var overview = gateway.dataPlane().overview();
+        await("the verdict rests", () -> {
+            overview.measureNow();
+            return overview.isAtRest();
+        });
+        return overview;
     }
 
     private TestGatewayOptions options(String listener) {

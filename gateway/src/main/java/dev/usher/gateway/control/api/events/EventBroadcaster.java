@@ -9,9 +9,11 @@ import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.store.StoreCopy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.verdict.Finding;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,7 @@ public final class EventBroadcaster implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int FEW_CLUSTERS = 20;
+    private static final int UNREAD_SECONDS = 120;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -47,6 +50,8 @@ public final class EventBroadcaster implements AutoCloseable {
     private volatile @Nullable InventoryConditions lastConditions;
     private volatile boolean conditionsRead;
     private int seconds;
+    private int lastReadSecond = -UNREAD_SECONDS;
+    private List<Finding> comparedFindings = List.of();
     private volatile boolean closed;
 
     /// An API user who opens an event stream.
@@ -130,6 +135,7 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     private void onSecond() {
+        lastReadSecond = conditionsRead ? seconds : lastReadSecond;
         if (++seconds % secondsBetweenChecks() == 0) {
             checkForChanges();
         }
@@ -145,22 +151,28 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     /// A comparison reads every cluster, so it is frequent only for subscribers, and for readers of few clusters.
+    /// While nobody reads and the verdict rests, all changes but those by time request a comparison themselves.
+    @SuppressWarnings("ReferenceEquality") // Each new verdict is a new list.
     private int secondsBetweenChecks() {
         boolean few = dependencies.snapshots().current().clusters().size() <= FEW_CLUSTERS;
-        return !streams.isEmpty() || (few && conditionsRead) ? 1 : 5;
+        if (!streams.isEmpty() || (few && conditionsRead)) {
+            return 1;
+        }
+        boolean unread = seconds - lastReadSecond >= UNREAD_SECONDS;
+        return unread && dependencies.findings().get() == comparedFindings ? 30 : 5;
     }
 
     private ClusterStateForChangeEvents currentState() {
         var stored = dependencies.storeAccess();
         var cached = stored == null ? null : stored.copyCache().current();
         var statuses = dependencies.directorStatusProvider().directorStatuses();
+        comparedFindings = dependencies.findings().get();
         var conditions = new InventoryConditions(
                 cached == null ? StoreCopy.EMPTY : cached.copy(),
                 dependencies.declarations().get(),
                 dependencies.clusterStates(),
                 statuses,
-                new InventoryConditions.Traffic(
-                        dependencies.traffic().get(), dependencies.findings().get()),
+                new InventoryConditions.Traffic(dependencies.traffic().get(), comparedFindings),
                 lastConditions,
                 dependencies.ticker().epochMillis());
         lastConditions = conditions;

@@ -31,11 +31,16 @@ public final class BacklogForecast {
     }
 
     public synchronized void sample() {
+        var present = statuses.get();
+        if (present.isEmpty()) {
+            samples.clear();
+            return;
+        }
         if (samples.size() == SAMPLES_MAX) {
             samples.removeFirst();
         }
         samples.add(new Sample(
-                ticker.nanos(), statuses.get().stream().collect(Collectors.toMap(SpoolStatus::folder, each -> each))));
+                ticker.nanos(), present.stream().collect(Collectors.toMap(SpoolStatus::folder, each -> each))));
     }
 
     public synchronized List<SpoolBacklog> backlogs() {

@@ -62,6 +62,9 @@ public final class Spools {
 
     /// Those of all listeners, and the orphaned ones that are not empty. Does not block.
     public List<SpoolStatus> statuses() {
+        if (open.isEmpty() && orphans.isEmpty()) {
+            return List.of();
+        }
         var all = new HashMap<>(orphans);
         open.values().stream().filter(isInUse).forEach(spool -> all.put(spool.folder, spool.status(false)));
         return all.values().stream()

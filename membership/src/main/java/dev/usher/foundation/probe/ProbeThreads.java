@@ -1,0 +1,23 @@
+package dev.usher.foundation.probe;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/// The threads on which a [Probe] may block. *Thread-safe.*
+public final class ProbeThreads {
+
+    /// A check that wakes an idle process costs a third less on a platform thread. Further checks get virtual ones, so
+    /// none waits for another.
+    public static final Executor SHARED = new ThreadPoolExecutor(
+            0,
+            4,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("probe-", 0).factory(),
+            (task, _) -> Thread.ofVirtual().name("probe").start(task));
+
+    private ProbeThreads() {}
+}
