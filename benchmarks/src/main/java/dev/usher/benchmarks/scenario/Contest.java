@@ -37,6 +37,11 @@ final class Contest implements AutoCloseable {
         return "beside " + opponent;
     }
 
+    /// The name of the samples that `proxy` has given with the core to itself.
+    static String alone(String proxy) {
+        return proxy + " alone";
+    }
+
     void add(String name, Entrant opponent) {
         opponents.put(name, opponent);
     }
@@ -52,6 +57,26 @@ final class Contest implements AutoCloseable {
         measure(twins.getFirst(), CONTROL, twins.getLast(), seconds);
         for (var opponent : opponents.entrySet()) {
             measure(twins.get(round % 2), opponent.getKey(), opponent.getValue(), seconds);
+        }
+    }
+
+    /// Gives the proxy and each of `rivals` one window without the other. Two proxies that share a core wait for each
+    /// other, so their latency is not that of either.
+    void roundAlone(int round, List<String> rivals, double seconds) {
+        measureAlone(Candidate.USHER, twins.get(round % 2), seconds);
+        opponents.forEach((name, opponent) -> {
+            if (rivals.contains(name) && !samples.hasFailed(name)) {
+                measureAlone(name, opponent, seconds);
+            }
+        });
+    }
+
+    private void measureAlone(String name, Entrant proxy, double seconds) {
+        try {
+            proxy.measure(SETTLING * seconds);
+            samples.add(alone(name), proxy.measure(seconds));
+        } catch (IOException failure) {
+            samples.fail(alone(name), failure);
         }
     }
 

@@ -56,8 +56,14 @@ final class RivalSections {
     }
 
     Samples compare(Workload usual, double target, List<Candidate> twins) throws IOException, InterruptedException {
-        var workload = options.lighten(usual);
+        return compare(usual, target, twins, 0);
+    }
 
+    /// @param roundsAlone in how many further rounds each proxy runs without another
+    Samples compare(Workload usual, double target, List<Candidate> twins, int roundsAlone)
+            throws IOException, InterruptedException {
+        var workload = options.lighten(usual);
+        var seconds = options.seconds(window.toMillis() / 1e3);
         var rivals = new ArrayList<ChildProcess>();
         try (var contest = new Contest(
                 testbed.connectedAgents(twins.getFirst(), workload),
@@ -76,7 +82,11 @@ final class RivalSections {
                     twins.stream().map(each -> each.proxyProcess().pid()).toList(),
                     options.warmUpSecondsMax());
             for (var round = 0; round < options.roundsOr(6); round++) {
-                contest.round(round, options.seconds(window.toMillis() / 1e3));
+                contest.round(round, seconds);
+                testbed.emptyLogs();
+            }
+            for (var round = 0; round < roundsAlone; round++) {
+                contest.roundAlone(round, RivalTables.JUDGES, seconds);
                 testbed.emptyLogs();
             }
             testbed.requireWholeLogs();

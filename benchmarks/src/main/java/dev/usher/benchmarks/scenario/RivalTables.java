@@ -15,7 +15,7 @@ final class RivalTables {
     private static final double CONTROL_TOLERANCE = 0.03;
 
     /// A target is set against the better of those that take part.
-    private static final List<String> JUDGES = List.of(Candidate.HAPROXY, Candidate.NGINX);
+    static final List<String> JUDGES = List.of(Candidate.HAPROXY, Candidate.NGINX);
 
     private final Findings findings;
     private final List<String> opponents;
