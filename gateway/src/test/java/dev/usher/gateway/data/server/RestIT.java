@@ -150,11 +150,14 @@ class RestIT {
 
             gateway.setHealth("a", DirectorHealth.DOWN);
             overview.measureNow();
-            assertThat(overview.findings().getFirst().state()).isEqualTo(Finding.State.DIRECTORS_OUT);
+            overview.measureNow();
+            assertThat(overview.isAtRest()).isFalse();
 
             gateway.setHealth("a", DirectorHealth.UP);
             overview.measureNow();
-            assertThat(overview.findings().getFirst().state()).isEqualTo(Finding.State.ALL_DELIVERED);
+            assertThat(overview.isAtRest()).as("the step that finds it back").isFalse();
+            overview.measureNow();
+            assertThat(overview.isAtRest()).isTrue();
         }
     }
 
