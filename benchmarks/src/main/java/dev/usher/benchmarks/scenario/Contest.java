@@ -72,6 +72,9 @@ final class Contest implements AutoCloseable {
     }
 
     private void measureAlone(String name, Entrant proxy, double seconds) {
+        if (samples.hasFailed(alone(name))) {
+            return;
+        }
         try {
             proxy.measure(SETTLING * seconds);
             samples.add(alone(name), proxy.measure(seconds));

@@ -137,7 +137,6 @@ public final class TestGateway implements AutoCloseable {
                 directorStates, dataPlane::cut, endedDrains::incrementAndGet, ticker, dataPlane::closeIdleUpstream);
         snapshots.onPublished(drainer::apply);
         drainer.start(Timers.on(scheduler));
-        meters.directorStatuses(healthMonitor::directorStatuses);
         dataPlane.startLimits(Timers.on(scheduler));
         dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
@@ -299,6 +298,16 @@ public final class TestGateway implements AutoCloseable {
                 .map(directorStates::of)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Lets the verdict see the Directors; without this call, it finds none.
+    public void reportDirectors() {
+        meters.directorStatuses(healthMonitor::directorStatuses);
+    }
+
+    /// Runs `task` for each later snapshot, when it is current and its subscribers have not all returned.
+    public void whilePublishing(Runnable task) {
+        snapshots.onPublished(_ -> task.run());
     }
 
     public void setHealth(StubDirector director, DirectorHealth health) {

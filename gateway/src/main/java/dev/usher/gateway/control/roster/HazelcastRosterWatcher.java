@@ -115,6 +115,9 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         search = timers.every(READ_INTERVAL, () -> {
             if (!connected) {
                 ports.startRound(target);
+                if (ports.seenRecently()) {
+                    nextRead.request();
+                }
             }
         });
         requestRead();
@@ -239,7 +242,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "roster of " + cluster + ": internal error while reading", e);
         }
-        if (hasPermit || ports.seenRecently()) {
+        if (hasPermit) {
             nextRead.request();
         }
     }

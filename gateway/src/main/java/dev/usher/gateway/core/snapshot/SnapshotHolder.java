@@ -4,14 +4,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// Holds the current [ConfigurationSnapshot]. *Thread-safe:* one volatile field.
+/// Holds the current [ConfigurationSnapshot]. *Thread-safe:* volatile fields.
 public final class SnapshotHolder {
 
     private volatile ConfigurationSnapshot current = ConfigurationSnapshot.EMPTY;
+    private volatile long appliedVersion;
     private final CopyOnWriteArrayList<Consumer<ConfigurationSnapshot>> subscribers = new CopyOnWriteArrayList<>();
 
     public ConfigurationSnapshot current() {
         return current;
+    }
+
+    /// The last version that all subscribers have seen. What they derive from a newer snapshot may still be old.
+    public long appliedVersion() {
+        return appliedVersion;
     }
 
     /// Replaces the snapshot by the result of `change`, then calls the subscribers. One call at a time.
@@ -22,7 +28,11 @@ public final class SnapshotHolder {
                     "version: " + next.version() + " (expected: above " + current.version() + ")");
         }
         current = next;
-        subscribers.forEach(subscriber -> subscriber.accept(next));
+        try {
+            subscribers.forEach(subscriber -> subscriber.accept(next));
+        } finally {
+            appliedVersion = next.version();
+        }
     }
 
     /// Calls `subscriber` with each new snapshot from now on, on the publishing thread; it must not block.

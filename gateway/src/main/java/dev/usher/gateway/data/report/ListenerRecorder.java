@@ -64,6 +64,7 @@ final class ListenerRecorder {
                 meters.counts.isStepEmpty(kernelDrops) && (spool == null || spool.state() == SpoolBacklog.State.EMPTY);
         if (empty && isIdle()) {
             append(steps, steps.getLast().lasting(millis / 1000.0), ListenerFigures.STEPS);
+            append(present, present.getLast(), ListenerFigures.PRESENT_STEPS);
             idleSteps++;
         } else {
             var counted = meters.counts.endStep(kernelDrops);

@@ -141,16 +141,16 @@ public final class OverviewRecorder implements GatewayOverview {
         }
         boolean idle = endStepOfListeners(used);
         var notes = upkeep.get();
-        var calmBefore = calm;
-        calm = idle && orphans.isEmpty() && areAllDirectorsServing()
+        var calmNow = idle && orphans.isEmpty() && areAllDirectorsServing()
                 ? new Calm(configuration, unusualCloses(), notes)
                 : null;
-        atRest = calm != null && calm.equals(calmBefore) && !findings.getFirst().needsAttention();
+        atRest = calmNow != null && calmNow.equals(calm) && !findings.getFirst().needsAttention();
         if (!atRest) {
             var others = Stream.concat(
                     notes.stream(), recorders.values().stream().flatMap(ListenerRecorder::missingSeparator));
             findings = TrafficVerdict.of(listeners, clusters(), orphans, configuration.listeners, others.toList());
         }
+        calm = calmNow;
         observers.forEach(Timers::runAndLogExceptions);
     }
 
@@ -200,7 +200,7 @@ public final class OverviewRecorder implements GatewayOverview {
         for (var listener : listening.values()) {
             settings.add(listener.settings());
         }
-        return new Configuration(shared.snapshots().current().version(), settings);
+        return new Configuration(shared.snapshots().appliedVersion(), settings);
     }
 
     /// Returns the clusters to which routes lead.

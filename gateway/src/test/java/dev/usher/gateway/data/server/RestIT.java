@@ -174,7 +174,21 @@ class RestIT {
         }
     }
 
+    @Test
+    void theVerdictIsMadeAgainOnceASnapshotHasBeenApplied() throws IOException {
+        try (var gateway = options("protocol: tcp").start()) {
+            var overview = awaitRestingVerdict(gateway);
+            gateway.whilePublishing(overview::measureNow);
+
+            gateway.publish(same -> same);
+            overview.measureNow();
+
+            assertThat(overview.isAtRest()).isFalse();
+        }
+    }
+
     private static OverviewRecorder awaitRestingVerdict(TestGateway gateway) {
+        gateway.reportDirectors();
         var overview = gateway.dataPlane().overview();
         await("the verdict rests", () -> {
             overview.measureNow();

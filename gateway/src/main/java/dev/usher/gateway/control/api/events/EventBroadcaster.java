@@ -36,7 +36,6 @@ public final class EventBroadcaster implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int FEW_CLUSTERS = 20;
-    private static final int UNREAD_SECONDS = 120;
     private static final Duration REAUTHENTICATION_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -49,8 +48,8 @@ public final class EventBroadcaster implements AutoCloseable {
     private ClusterStateForChangeEvents lastState = ClusterStateForChangeEvents.EMPTY;
     private volatile @Nullable InventoryConditions lastConditions;
     private volatile boolean conditionsRead;
+    private volatile boolean conditionsEverRead;
     private int seconds;
-    private int lastReadSecond = -UNREAD_SECONDS;
     private List<Finding> comparedFindings = List.of();
     private volatile boolean closed;
 
@@ -94,6 +93,7 @@ public final class EventBroadcaster implements AutoCloseable {
     /// The conditions at the last comparison; null before the start.
     public @Nullable InventoryConditions lastConditions() {
         conditionsRead = true;
+        conditionsEverRead = true;
         return lastConditions;
     }
 
@@ -135,7 +135,6 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     private void onSecond() {
-        lastReadSecond = conditionsRead ? seconds : lastReadSecond;
         if (++seconds % secondsBetweenChecks() == 0) {
             checkForChanges();
         }
@@ -151,15 +150,14 @@ public final class EventBroadcaster implements AutoCloseable {
     }
 
     /// A comparison reads every cluster, so it is frequent only for subscribers, and for readers of few clusters.
-    /// While nobody reads and the verdict rests, all changes but those by time request a comparison themselves.
+    /// It is rare while nobody has read the conditions and the verdict rests; changes then request one themselves.
     @SuppressWarnings("ReferenceEquality") // Each new verdict is a new list.
     private int secondsBetweenChecks() {
         boolean few = dependencies.snapshots().current().clusters().size() <= FEW_CLUSTERS;
         if (!streams.isEmpty() || (few && conditionsRead)) {
             return 1;
         }
-        boolean unread = seconds - lastReadSecond >= UNREAD_SECONDS;
-        return unread && dependencies.findings().get() == comparedFindings ? 30 : 5;
+        return !conditionsEverRead && dependencies.findings().get() == comparedFindings ? 30 : 5;
     }
 
     private ClusterStateForChangeEvents currentState() {
