@@ -34,7 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TraceFailuresIT {
     private final Samplers samplers = new Samplers(4);
     private final Samplers.Sampler odd = samplers.all.getFirst();
-    private final ExportTraceServiceRequest export = TraceBatches.realistic(new Random(1), 300);
+
+    /// The rankings depend on the ports. With 200 traces, each pair of a Director and a successor gets some.
+    private final ExportTraceServiceRequest export = TraceBatches.realistic(new Random(1), 1000);
+
     private final List<Span> spans = Samplers.spansOf(export);
     private final ScaledTicker time = new ScaledTicker(1);
 

@@ -38,7 +38,7 @@ class TraceSplitIT {
     static final String BALANCING = "balancing: {policy: consistent_hash, hash_on: trace_id}";
 
     private final Samplers samplers = new Samplers(4);
-    private final ExportTraceServiceRequest export = TraceBatches.realistic(new Random(1), 200);
+    private final ExportTraceServiceRequest export = TraceBatches.realistic(new Random(1), 300);
     private final List<Span> spans = Samplers.spansOf(export);
 
     @AfterEach
@@ -72,9 +72,9 @@ class TraceSplitIT {
                     assertThat(json.contains(id)).isEqualTo(traces.get(i).contains(span.getTraceId()));
                 }
             }
-            assertThat(first.logEntry(0).detail()).isEqualTo("200 spans in 4 parts");
+            assertThat(first.logEntry(0).detail()).isEqualTo("300 spans in 4 parts");
             assertThat(first.logEntries()).hasSize(1);
-            assertThat(first.metrics()).containsPattern("usher_trace_spans_total\\{.*\"delivered\"} 200.0");
+            assertThat(first.metrics()).containsPattern("usher_trace_spans_total\\{.*\"delivered\"} 300.0");
         }
     }
 
