@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Runs a main class in a child JVM, with the test's class path and the JVM flags of every Usher process.
 /// Its output is appended to a file.
@@ -77,13 +78,27 @@ public final class JavaProcess implements AutoCloseable {
     }
 
     private static JavaProcess start(Path log, Map<String, String> environment, List<String> command) {
-        var builder = new ProcessBuilder(command)
+        var builder = new ProcessBuilder(withDefaultHangup(command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("USHER_WARM_UP", "false");
         builder.environment().putAll(environment);
         try {
             return new JavaProcess(builder.start(), log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Under `nohup`, a child would inherit that SIGHUP is ignored, and a gateway would not reload on it.
+    private static List<String> withDefaultHangup(List<String> command) {
+        try {
+            boolean ignored = Files.readAllLines(Path.of("/proc/self/status")).stream()
+                    .anyMatch(line -> line.matches("SigIgn:.*[13579bdf]"));
+            return ignored
+                    ? Stream.concat(Stream.of("env", "--default-signal=HUP"), command.stream())
+                            .toList()
+                    : command;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
