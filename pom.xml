@@ -70,10 +70,20 @@
     <tests.jvm />
     <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
+    <!-- The tests make much garbage; these flags save collections and page faults. -->
+    <tests.heap>-Xmn256m -XX:+UseTransparentHugePages</tests.heap>
     <!-- Every buffer is tracked. A report says where it was made; to see its last uses too, raise targetRecords in tests.jvm. -->
     <tests.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</tests.leaks>
-    <tests.unit.forks>1</tests.unit.forks>
-    <tests.integration.parallelism>3</tests.integration.parallelism>
+    <!-- Several classes run at a time. Those that load the machine, assert times or inspect the whole JVM are @Isolated.
+         The longest of the others have @Order(1), so that none is left to run alone. -->
+    <tests.parallel>
+      junit.jupiter.execution.parallel.enabled = true
+      junit.jupiter.execution.parallel.mode.default = same_thread
+      junit.jupiter.execution.parallel.mode.classes.default = concurrent
+      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+    </tests.parallel>
+    <tests.integration.parallelism>4</tests.integration.parallelism>
   </properties>
 
   <dependencyManagement>
@@ -339,6 +349,10 @@
               <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xmn512m</arg>
+              <arg>-J-XX:+UseCompactObjectHeaders</arg>
+              <!-- Huge pages save page faults. Only Linux knows the flag. -->
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -365,9 +379,15 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
-            <forkCount>${tests.unit.forks}</forkCount>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.heap} ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <properties>
+              <configurationParameters>
+                ${tests.parallel}
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+              </configurationParameters>
+            </properties>
           </configuration>
         </plugin>
         <plugin>
@@ -380,22 +400,16 @@
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.jvm}</argLine>
+            <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.heap} ${tests.jvm}</argLine>
             <environmentVariables>
               <USHER_WARM_UP>false</USHER_WARM_UP>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <!-- Several classes at a time, as most tests mostly wait. Those that load the machine, assert times or inspect the
-                   whole JVM are @Isolated. The longest of the others have @Order(1), so that none is left to run alone. -->
               <configurationParameters>
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.default = same_thread
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.strategy = fixed
+                ${tests.parallel}
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.integration.parallelism}
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.integration.parallelism}
-                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               </configurationParameters>
             </properties>
           </configuration>
@@ -529,16 +543,6 @@
       </build>
     </profile>
     <profile>
-      <!-- With several forks Maven's own JVM loads the test classes, which an older Java cannot do. -->
-      <id>two-forks</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <tests.unit.forks>2</tests.unit.forks>
-      </properties>
-    </profile>
-    <profile>
       <!-- For benchmarks/bin. -->
       <id>benchmarks</id>
       <modules>
@@ -553,6 +557,8 @@
       </modules>
       <properties>
         <tests.excluded>soak</tests.excluded>
+        <!-- These tests start more processes. -->
+        <tests.integration.parallelism>3</tests.integration.parallelism>
       </properties>
     </profile>
     <profile>

@@ -12,7 +12,9 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("other tests write to the same log")
 class MeshRejectionCounterTest {
 
     private final FakeTicker ticker = new FakeTicker();
