@@ -39,7 +39,7 @@ final class RequestFailure {
             case null -> null;
             case HttpConnectTimeoutException _ -> "Connect timed out";
             case ConnectException _ ->
-                "no gateway answers (give its admin address to usher login, or in USHER_ADMIN_URL)";
+                "no gateway answers (start it, or give its admin address to usher login or in USHER_ADMIN_URL)";
             case SSLHandshakeException e
             when e.getCause() instanceof CertificateException cause ->
                 "its certificate " + describeCertificate(cause) + ": " + e.getMessage();

@@ -40,9 +40,9 @@ public final class ReloadCommand extends BaseCommand {
 
     @Option(
             names = "--or-replace",
-            description = "If a change needs a restart, or the gateway has another program or environment, starts"
-                    + " usher gateway --takeover FILE in the background, with this command's output and environment."
-                    + " systemctl reload does this.")
+            description = "If a change needs a new process, or the gateway has another program or environment,"
+                    + " starts usher gateway --takeover FILE in the background, with this command's output and"
+                    + " environment. systemctl reload does this.")
     private boolean orReplace;
 
     @Override

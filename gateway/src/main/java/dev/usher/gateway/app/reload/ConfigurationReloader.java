@@ -24,7 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 
 /// Reloads the configuration file when it changes, or on request. A configuration with a mistake, or with a
-/// change that needs a restart, is rejected completely.
+/// change that needs a new process, is rejected completely.
 ///
 /// *Thread-safe:* all reloads run one after the other, on a thread of its own.
 public final class ConfigurationReloader implements AutoCloseable {
@@ -121,7 +121,7 @@ public final class ConfigurationReloader implements AutoCloseable {
             return reject(
                     Outcome.NEEDS_NEW_PROCESS,
                     difference.restartRequired().stream()
-                            .map(path -> watcher.file() + ": " + path + " (needs a restart)")
+                            .map(path -> watcher.file() + ": " + path + " (needs a new process)")
                             .toList());
         }
         long nowMillis = ticker.epochMillis();

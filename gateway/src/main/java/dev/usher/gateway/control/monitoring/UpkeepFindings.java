@@ -69,7 +69,7 @@ public final class UpkeepFindings {
                 new Finding.Words(
                         "the last reload was rejected",
                         "what was loaded before stays in use",
-                        "Correct the file; usher reload --or-replace applies what needs a restart: " + shown
+                        "Correct the file; usher reload --or-replace applies what needs a new process: " + shown
                                 + (shown.equals(problems) ? "" : " ... usher get gateways has the rest.")));
     }
 

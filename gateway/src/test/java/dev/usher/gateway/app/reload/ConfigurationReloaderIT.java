@@ -117,7 +117,7 @@ class ConfigurationReloaderIT {
             Files.writeString(file(), original);
             write(yaml -> withSecond(yaml, ALLOWS_ALL).replace("format: json", "format: text"));
             awaitRejectedReloads(gateway, 2);
-            assertThat(gateway.process().output()).contains("log: changed (needs a restart)");
+            assertThat(gateway.process().output()).contains("log: changed (needs a new process)");
             assertThat(status("/two")).isEqualTo(404);
             assertThat(configuration(gateway).getString("loaded_at")).isEqualTo(loaded);
 
