@@ -11,7 +11,7 @@ fields:
   listener: The name of the listener that accepted the connection.
   source: The client address that the allow-lists checked. Behind a trusted proxy, it is the address that the proxy forwarded.
   peer: The address at the other end of the socket. The text format has it only if it differs from `source`.
-  protocol: The protocol of the client, such as `HTTP/1.1`, `HTTP/2`, `TCP`, `syslog` or `UDP`. It is followed by `TLS` if the gateway decrypted the connection.
+  protocol: The protocol of the client, such as `HTTP/1.1`, `HTTP/2`, `TCP`, `syslog` or `UDP`. It is followed by `TLS` if the gateway decrypted the connection or tried to.
   method: The method of the HTTP request.
   path: The path of the HTTP request. The query is left out, as it may hold secrets. A token of the request is replaced by asterisks, here and in `request_id`.
   director_path: The path that the Director got, if a `path_prefix` or `strip_prefix` has changed it.
