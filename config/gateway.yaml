@@ -17,7 +17,7 @@ version: 1
 gateway:
   # Its name in logs and for other gateways; or ${env:NAME} or ${file:path} with it. Default: usher.
   name: edge-1
-  # Folder for the gateway's own files: the socket for usher reload and --takeover; with a store, a copy of it, used when the
+  # Folder for the gateway's own files: incidents; spools; the socket for usher reload and --takeover; with a store, a copy of it, used when the
   # gateway starts while the store is away. Default: data.
   data_dir: data
   # Of how many source addresses each TCP and UDP listener keeps an account (usher get devices). Traffic of further ones is

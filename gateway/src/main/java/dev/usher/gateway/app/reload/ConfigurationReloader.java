@@ -121,7 +121,7 @@ public final class ConfigurationReloader implements AutoCloseable {
             return reject(
                     Outcome.NEEDS_NEW_PROCESS,
                     difference.restartRequired().stream()
-                            .map(path -> watcher.file() + ": " + path + " (needs a new process)")
+                            .map(path -> watcher.file() + ": " + path + ConfigurationLoadStatus.NEEDS_NEW_PROCESS)
                             .toList());
         }
         long nowMillis = ticker.epochMillis();

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record ConfigurationLoadStatus(
         long loadedEpochMillis, @Nullable String reloadProblem) {
 
+    /// Ends a problem that is no mistake, but a change that a running gateway cannot apply.
+    public static final String NEEDS_NEW_PROCESS = " (needs a new process)";
+
     /// With `others` as the problem, if it has none of its own.
     public ConfigurationLoadStatus orProblems(List<String> others) {
         return reloadProblem != null || others.isEmpty()

@@ -33,7 +33,7 @@ public record IncidentSummary(long nowEpochMillis, boolean withSenders) {
         int others = incidents.size() - named.size();
         return (losses.size() > 1 ? "in all " + totals(losses) + "; the worst: " : "")
                 + String.join("; ", named)
-                + (others > 0 ? "; and " + others + " more" : "");
+                + (others > 0 ? "; and " + others + (others == 1 ? " more incident" : " more incidents") : "");
     }
 
     private static String totals(List<Incident> losses) {

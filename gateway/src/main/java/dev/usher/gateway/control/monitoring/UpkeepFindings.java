@@ -2,6 +2,7 @@ package dev.usher.gateway.control.monitoring;
 
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
@@ -63,14 +64,16 @@ public final class UpkeepFindings {
     static Finding ofReload(String problems) {
         var first = problems.lines().findFirst().orElse("");
         var shown = first.substring(0, Math.min(first.length(), PROBLEM_LENGTH_MAX));
+        var remedy = first.endsWith(ConfigurationLoadStatus.NEEDS_NEW_PROCESS)
+                ? "Apply it with usher reload --or-replace: "
+                : "Correct the file: ";
         return note(
                 "reload_rejected",
                 List.of(),
                 new Finding.Words(
                         "the last reload was rejected",
                         "what was loaded before stays in use",
-                        "Correct the file; usher reload --or-replace applies what needs a new process: " + shown
-                                + (shown.equals(problems) ? "" : " ... usher get gateways has the rest.")));
+                        remedy + shown + (shown.equals(problems) ? "" : " ... usher get gateways has the rest.")));
     }
 
     static Stream<Finding> ofCertificates(Map<String, ValidityPeriod> certificates, long now) {

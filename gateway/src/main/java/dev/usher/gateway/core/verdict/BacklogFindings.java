@@ -171,7 +171,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
     }
 
     private String forecast(@Nullable Long seconds) {
-        return ", " + FigureFormat.number(rate()) + " come in a second"
+        return ", " + FigureFormat.number(rate()) + " more each second"
                 + (seconds == null ? "" : ", room for about " + FigureFormat.time(seconds));
     }
 

@@ -59,6 +59,15 @@ class UpkeepFindingsTest {
         assertThat(note.needsAttention()).isFalse();
     }
 
+    @Test
+    void aReplacementIsAdvisedOnlyForAChangeThatNeedsIt() {
+        var mistake = UpkeepFindings.ofReload("spool: unknown key");
+        var change = UpkeepFindings.ofReload("log: changed (needs a new process)");
+
+        assertThat(mistake.words().nextStep()).isEqualTo("Correct the file: spool: unknown key");
+        assertThat(change.words().nextStep()).contains("--or-replace").doesNotContain("Correct");
+    }
+
     private static ValidityPeriod validFor(int hours) {
         return new ValidityPeriod(Instant.EPOCH, Instant.ofEpochMilli(NOW + hours * HOUR));
     }

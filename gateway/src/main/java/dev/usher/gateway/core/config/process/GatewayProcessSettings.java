@@ -40,7 +40,7 @@ public record GatewayProcessSettings(
                     .doc("The name of this gateway in logs and for other gateways. It may be written as"
                             + " `${env:NAME}` or `${file:path}`."),
             path("data_dir", "data")
-                    .doc("Folder for the gateway's own files: incidents; the socket for usher reload and"
+                    .doc("Folder for the gateway's own files: incidents; spools; the socket for usher reload and"
                             + " --takeover; with a"
                             + " store, a copy of it, used when the gateway starts while the store is away."),
             section("shutdown", Shutdown.KEYS).doc("What happens on SIGTERM."),
