@@ -23,8 +23,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("each of 2,000 Agents has 2 s to answer a close frame")
 @Tag("full")
+@Tag("control")
 @Timeout(180)
 class RebalanceIT {
     private static final System.Logger LOG = System.getLogger(RebalanceIT.class.getName());
