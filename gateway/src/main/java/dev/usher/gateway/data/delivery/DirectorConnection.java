@@ -251,10 +251,8 @@ final class DirectorConnection implements StreamSocket.Listener {
     }
 
     private void watchOpen(long nowNanos) {
-        var judge = endpoint.judge();
-        judge.onOpen(facts());
-        if (judge.standing().phase() == CloseJudge.Phase.FAILING
-                || state == State.PASSED && stalledNanos >= CloseTimes.STALL_MAX) {
+        endpoint.judge().onOpen(facts());
+        if (endpoint.showsNoCollector() || state == State.PASSED && stalledNanos >= CloseTimes.STALL_MAX) {
             fail(RejectionCause.DIRECTOR_TIMEOUT, "it hung, or held no connection", Blame.NONE);
             return;
         }

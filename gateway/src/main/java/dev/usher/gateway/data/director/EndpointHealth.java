@@ -107,6 +107,12 @@ public final class EndpointHealth {
         return judge;
     }
 
+    /// Whether its judge finds no collector behind it. Its syslog connections are reset then, so it stays ejected
+    /// whatever health checks find.
+    public boolean showsNoCollector() {
+        return judge.standing().phase() == CloseJudge.Phase.FAILING;
+    }
+
     /// Gives the endpoint a judge of its own, unless it has one.
     public synchronized void appoint(CloseJudge first) {
         judge = judge.equals(CloseJudge.TRUSTING) ? first : judge;
@@ -245,9 +251,11 @@ public final class EndpointHealth {
         return eject(null, new Ejection(false, false, true, reason, nowNanos));
     }
 
-    /// Ejects nothing while health checks find the whole Director down, or have not checked it yet.
+    /// Ejects nothing while health checks find the whole Director down, or have not checked it yet, unless the
+    /// endpoint [#showsNoCollector].
     private boolean eject(@Nullable Ejection expected, Ejection next) {
-        boolean ejected = director.passesHealthChecks() && ejection.compareAndSet(expected, next);
+        boolean ejected =
+                (director.passesHealthChecks() || showsNoCollector()) && ejection.compareAndSet(expected, next);
         if (ejected) {
             ejectedUntilNanos = next.sinceNanos;
         }

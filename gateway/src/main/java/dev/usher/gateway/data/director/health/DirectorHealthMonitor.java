@@ -165,7 +165,7 @@ final class DirectorHealthMonitor implements ProbeListener {
         if (health == DirectorHealth.DOWN) {
             // From now on these checks also decide about the endpoint whose port they check.
             recoveries.forEach((endpoint, recovery) -> {
-                if (check.targets(endpoint.address())) {
+                if (check.targets(endpoint.address()) && !endpoint.showsNoCollector()) {
                     recovery.stop();
                     endpoint.reset();
                 }

@@ -5,7 +5,6 @@ import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbedHealth;
 import dev.usher.foundation.probe.RepeatedCheck;
 import dev.usher.foundation.time.Timers.ScheduledTask;
-import dev.usher.gateway.data.director.CloseJudge;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.EndpointHealth.Ejection;
 import java.time.Duration;
@@ -99,9 +98,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
                 restart(check);
                 return;
             }
-            successesInARow = result.ok() && endpoint.judge().standing().phase() != CloseJudge.Phase.FAILING
-                    ? successesInARow + 1
-                    : 0;
+            successesInARow = result.ok() && !endpoint.showsNoCollector() ? successesInARow + 1 : 0;
             if (successesInARow == 0 || !mayReturn(check)) {
                 return;
             }
