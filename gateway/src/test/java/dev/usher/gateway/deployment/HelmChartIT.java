@@ -202,7 +202,8 @@ class HelmChartIT {
     @CsvSource({
         "V0_2_0, 10GiB, {}",
         "V0_2_0, 10GiB, '{gateway: {volumeSize: null}, services: {ports: null}}'",
-        "V0_3_0, 256MiB, {}"
+        "V0_3_0, 256MiB, {}",
+        "V0_4_0, 256MiB, {}"
     })
     void valuesOfAReleaseUpgradeWithTheSameVolumesAndServices(Release release, String spool, String newKeys)
             throws IOException {

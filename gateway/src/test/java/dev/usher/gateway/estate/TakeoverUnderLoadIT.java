@@ -54,6 +54,12 @@ class TakeoverUnderLoadIT {
         upgrade(gateway -> gateway.start(Release.LAST), 2);
     }
 
+    @Tag("soak")
+    @Test
+    void anUpgradeFromAnOlderReleaseAndTheNextOneFailNoRequest() throws Exception {
+        upgrade(gateway -> gateway.start(Release.V0_3_0), 2);
+    }
+
     private void upgrade(Function<ReplaceableGateway, JavaProcess> first, int times) throws Exception {
         try (var gateway = new ReplaceableGateway(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -3,6 +3,7 @@ package dev.usher.gateway.upgrade;
 import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md`.
+/// Goes back from this version to a release, by the steps of `docs/operate/upgrading.md` and
+/// `docs/reference/older-releases.md`.
 @Tag("soak")
 @Tag("upgrades")
 class GoingBackIT {
@@ -59,12 +61,15 @@ class GoingBackIT {
 
             var newer = installation.changeCluster("""
                     {"balancing": {"policy": "consistent_hash", "hash_on": "trace_id", "drain_linger": "5s"},
-                     "services": {"http": {"path_prefix": "/otlp", "host": "director", "traces": {"export_size": "1MiB"}}}}""");
+                     "access": {"tokens": {"issuers": [
+                       {"name": "pods", "issuer": "http://127.0.0.1:%d", "audience": "usher", "subjects": ["*"]}]}},
+                     "services": {"http": {"path_prefix": "/otlp", "host": "director", "traces": {"export_size": "1MiB"},
+                                           "compression": "gzip"}}}""".formatted(director.port()));
             assertThat(newer.status()).as(newer.body()).isEqualTo(200);
 
             var removed = installation.changeCluster("""
-                    {"balancing": {"hash_on": null, "drain_linger": null},
-                     "services": {"http": {"path_prefix": null, "host": null, "traces": null}}}""");
+                    {"balancing": {"hash_on": null, "drain_linger": null}, "access": {"tokens": {"issuers": null}},
+                     "services": {"http": {"path_prefix": null, "host": null, "traces": null, "compression": null}}}""");
             assertThat(removed.status()).as(removed.body()).isEqualTo(200);
             var released = goBack(installation, today, release);
 
@@ -72,6 +77,31 @@ class GoingBackIT {
             var changed = installation.changeCluster("{\"retry\": {\"budget_percent\": 11}}");
             assertThat(changed.status()).as(changed.body()).isEqualTo(200);
             assertThat(released.output()).doesNotContain("ERROR", "not understood");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "V0_4_0")
+    void aReleaseListsTheIncidentsThatThisVersionHasWritten(Release release) throws Exception {
+        try (var installation = new RecordedInstallation(release, RecordedInstallation.INCIDENTS, folder)) {
+            var incidents = new RecordedIncidents(folder);
+            var today = installation.start();
+            incidents.assertListedBy(installation.api);
+            var ids = RecordedIncidents.listedBy(installation.api).stream()
+                    .map(each -> each.getString("id"))
+                    .toList();
+
+            var released = goBack(installation, today, release);
+
+            Eventually.holds(
+                    "the release lists them",
+                    RecordedInstallation.LIMIT,
+                    () -> RecordedIncidents.listedBy(installation.api).stream()
+                            .map(each -> each.getString("id"))
+                            .toList()
+                            .containsAll(ids));
+            incidents.assertListedBy(installation.api);
+            assertThat(released.output()).doesNotContain("ERROR", "is left out", "unclean end");
         }
     }
 

@@ -67,6 +67,11 @@ class MixedGatewaysIT {
     }
 
     @Test
+    void theReleaseBeforeIncidentsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
+        serveBesideAndTakeOver(Release.V0_3_0);
+    }
+
+    @Test
     void theSecondReleaseServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
         serveBesideAndTakeOver(Release.C3BDC7BB);
     }

@@ -34,6 +34,9 @@ final class RecordedInstallation implements AutoCloseable {
     static final String SQLITE = "sqlite";
     static final String POSTGRESQL = "postgresql";
 
+    /// The installation that has no store, and so keeps its incidents in a folder.
+    static final String INCIDENTS = "incidents";
+
     private static final String RECORDED_URL = "postgresql://usher@127.0.0.1:5432/usher";
     private static final List<String> JVM_FLAGS = List.of("-Xmx192m");
 
@@ -45,7 +48,7 @@ final class RecordedInstallation implements AutoCloseable {
     private final JsonObject credentials;
     private final List<JavaProcess> processes = new ArrayList<>();
 
-    /// @param kind [#SQLITE] or [#POSTGRESQL]
+    /// @param kind [#SQLITE], [#POSTGRESQL] or [#INCIDENTS]
     RecordedInstallation(Release release, String kind, Path folder) throws IOException {
         this.folder = folder;
         this.fixtures = release.fixtures().resolve(kind);
@@ -58,8 +61,11 @@ final class RecordedInstallation implements AutoCloseable {
                 "gateway.yaml",
                 text -> text.replace(":8480", ":" + adminPort)
                         .replace(":8482", ":" + ports.findFree())
+                        .replace(":5514", ":" + ports.findFree())
                         .replace(":8080", ":" + agentPort));
-        edit("data/edge.store-copy.json", text -> text.replace("/FOLDER", folder.toString()));
+        if (!kind.equals(INCIDENTS)) {
+            edit("data/edge.store-copy.json", text -> text.replace("/FOLDER", folder.toString()));
+        }
     }
 
     static void copy(Path fixtures, Path folder) throws IOException {

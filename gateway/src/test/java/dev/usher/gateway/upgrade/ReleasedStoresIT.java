@@ -16,6 +16,7 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.verdict.HistorySpan;
+import dev.usher.gateway.testkit.JwtSigner;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,17 @@ class ReleasedStoresIT {
             "cluster_update_status",
             "connections");
 
+    private static final String RECORDED_KEYS_URL = "http://127.77.0.1:901/keys";
+
+    private final JwtSigner signer = JwtSigner.of("key", "EdDSA");
+
+    @AutoClose
+    private final StubDirector issuer = StubDirector.scripted("issuer", connection -> {
+        while (connection.request() != null) {
+            connection.ok(signer.keySet());
+        }
+    });
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -84,8 +97,9 @@ class ReleasedStoresIT {
     }
 
     private void assertSqliteStoreHasEverything(Release release) throws Exception {
-        try (var installation = new RecordedInstallation(release, SQLITE, folder)) {
-            assertEverythingIsThere(installation);
+        try (var installation = new RecordedInstallation(release, SQLITE, folder);
+                var connection = installation.connectToSqlite()) {
+            assertEverythingIsThere(release, installation, connection);
         }
     }
 
@@ -104,14 +118,11 @@ class ReleasedStoresIT {
 
     private void assertDumpHasEverything(Release release) throws Exception {
         try (var server = TestPostgresql.start();
-                var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
-            var database = installation.restoreInto(server);
-
-            assertEverythingIsThere(installation);
+                var installation = new RecordedInstallation(release, POSTGRESQL, folder);
+                var connection = server.connect(installation.restoreInto(server))) {
+            assertEverythingIsThere(release, installation, connection);
             if (release.compareTo(Release.V0_3_0) >= 0) {
-                try (var connection = server.connect(database)) {
-                    assertHistoryIsThere(installation, connection);
-                }
+                assertHistoryIsThere(installation, connection);
             }
         }
     }
@@ -133,7 +144,7 @@ class ReleasedStoresIT {
                 var installation = new RecordedInstallation(release, POSTGRESQL, folder)) {
             installation.takeDatabaseAway();
             for (var file : List.of("data/edge.store-copy.json", "answers.json", "gateway.yaml")) {
-                installation.edit(file, text -> RecordedInstallation.leadingTo(director, text));
+                installation.edit(file, text -> RecordedInstallation.leadingTo(director, leadingToIssuer(text)));
             }
 
             var gateway = installation.start();
@@ -143,7 +154,7 @@ class ReleasedStoresIT {
             assertAccessRules(installation);
             assertAnswers(installation, List.of("directors", "clusters", "devices", "clusters/self-managed"));
             if (hasPools(installation)) {
-                installation.assertPoolSetsHeaders(director, installation.credential("tenant"));
+                assertPoolServes(release, installation, director);
             }
         }
     }
@@ -189,13 +200,22 @@ class ReleasedStoresIT {
         return EnumSet.complementOf(EnumSet.of(Release.LAST));
     }
 
-    private static void assertEverythingIsThere(RecordedInstallation installation) throws Exception {
+    private void assertEverythingIsThere(Release release, RecordedInstallation installation, Connection database)
+            throws Exception {
+        var incidents = hasIncidentsAndIssuers(release) ? new RecordedIncidents(folder) : null;
+        if (incidents != null) {
+            incidents.moveRows(database);
+            leadToIssuer(installation, database);
+        }
         var gateway = installation.start();
         Eventually.holds(
                 "the store is read",
                 LIMIT,
                 () -> installation.verdict(installation.credential("valid")).equals("no_healthy_director"));
 
+        if (incidents != null) {
+            incidents.assertListedBy(installation.api);
+        }
         assertAccessRules(installation);
         assertAnswers(installation, List.copyOf(answers(installation).fieldNames()));
         assertThat(installation.verdict(installation.credential("revoked"))).isEqualTo("token_revoked");
@@ -207,10 +227,50 @@ class ReleasedStoresIT {
         if (hasPools(installation)) {
             try (var director = StubDirector.answering("stub")) {
                 installation.leadPoolTo(director);
-                installation.assertPoolSetsHeaders(director, installation.credential("tenant"));
+                assertPoolServes(release, installation, director);
             }
         }
         assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
+    }
+
+    private static boolean hasIncidentsAndIssuers(Release release) {
+        return release.compareTo(Release.V0_4_0) >= 0;
+    }
+
+    /// Lets the pool's first issuer have the keys of this test. The activity log keeps the recorded URL.
+    private void leadToIssuer(RecordedInstallation installation, Connection database) throws Exception {
+        RecordedInstallation.execute(
+                database,
+                "update cluster set settings = replace(settings, '%s', '%s')"
+                        .formatted(RECORDED_KEYS_URL, leadingToIssuer(RECORDED_KEYS_URL)));
+        var activity = answers(installation).getValue("activity");
+        installation.edit(
+                "answers.json",
+                text -> new JsonObject(leadingToIssuer(text))
+                        .put("activity", activity)
+                        .encode());
+    }
+
+    private String leadingToIssuer(String text) {
+        return text.replace(RECORDED_KEYS_URL, "http://127.0.0.1:" + issuer.port() + "/keys");
+    }
+
+    private void assertPoolServes(Release release, RecordedInstallation installation, StubDirector director) {
+        installation.assertPoolSetsHeaders(director, installation.credential("tenant"));
+        if (hasIncidentsAndIssuers(release)) {
+            director.clearRecords();
+            installation.assertPoolSetsHeaders(director, jwt("acme"));
+            assertThat(installation.verdict("127.0.0.1", "/pool", jwt("stranger")))
+                    .isEqualTo("jwt_subject");
+            var pool = installation.api.get("/api/v1/clusters/pool").json();
+            assertThat(JsonPointer.from("/services/http/compression").queryJson(pool))
+                    .isEqualTo("gzip");
+        }
+    }
+
+    private String jwt(String namespace) {
+        long expiresMillis = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
+        return signer.sign(JwtSigner.claims("kubernetes", namespace, expiresMillis));
     }
 
     /// The recorded day has one delivered request, which is stored again as of an hour ago.

@@ -46,7 +46,9 @@ class SidecarUpgradeIT {
         "D903F89, SELF_MANAGED_PLAINTEXT",
         "C3BDC7BB, MANAGED_TLS",
         "V0_2_0, MANAGED_TLS",
-        "V0_3_0, SELF_MANAGED_PLAINTEXT"
+        "V0_3_0, MANAGED_TLS",
+        "V0_3_0, SELF_MANAGED_PLAINTEXT",
+        "V0_4_0, SELF_MANAGED_PLAINTEXT"
     })
     void sidecarsOfOtherReleasesAndKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {
         replaceOneAtATime(release, kind, DIRECTORS);

@@ -111,7 +111,21 @@ class SettingsLevelsTest {
                     "services.*.host",
                     "services.*.traces.export_size",
                     "services.*.traces.part_size",
-                    "services.*.traces.gzip"));
+                    "services.*.traces.gzip"),
+            Set.of(
+                    "services.*.compression: none",
+                    "services.*.compression: gzip",
+                    "access.tokens.issuers.name",
+                    "access.tokens.issuers.issuer",
+                    "access.tokens.issuers.audience",
+                    "access.tokens.issuers.subjects",
+                    "access.tokens.issuers.attributes.*",
+                    "access.tokens.issuers.attributes.*.claim",
+                    "access.tokens.issuers.bytes_per_second",
+                    "access.tokens.issuers.keys_url",
+                    "access.tokens.issuers.keys_file",
+                    "access.tokens.issuers.ca",
+                    "access.tokens.issuers.credential_file"));
 
     @Test
     void everyNewKeyAndEveryNewChoiceHasANewLevel() {
