@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -18,6 +19,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -140,6 +142,22 @@ public final class TestCertificates {
     /// The CA certificate as PEM.
     public String caPem() {
         return pem(certificate);
+    }
+
+    /// Issues a certificate for `localhost`, and returns the key `tls` of a listener that serves it.
+    public String listenerTls(Path directory) {
+        var issued = issue(directory, "listener", "localhost");
+        return "tls: {certificates: [{cert_file: %s, key_file: %s}]}".formatted(issued.certificate(), issued.key());
+    }
+
+    /// The first message of a client with TLS 1.3.
+    public byte[] clientHello() throws IOException {
+        var engine = clientContext().createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+        var bytes = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), bytes);
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     /// A TLS context for clients that trust only this authority.

@@ -54,10 +54,12 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -403,18 +405,27 @@ public final class TestGateway implements AutoCloseable {
         return future.orTimeout(5, TimeUnit.SECONDS).join();
     }
 
-    /// Runs `task` on the one event loop, which is blocked meanwhile.
     public int restingConnections() {
         return resultOf(dataPlane.eventLoops().collect(EventLoopState::restingConnections, Integer::sum));
     }
 
+    /// Runs `task` on the one event loop, which is blocked meanwhile.
     public void runOnEventLoop(Runnable task) {
         eventLoops.next().execute(task);
     }
 
-    /// Waits until the one event loop has run its periodic tasks, which are due before this timer.
+    /// Waits until each event loop has run its periodic tasks, which are due before this timer.
     public void awaitPeriodicRun() {
-        eventLoops.next().schedule(() -> {}, 101, TimeUnit.MILLISECONDS).syncUninterruptibly();
+        var timers = new ArrayList<Future<?>>();
+        eventLoops.forEach(loop -> timers.add(loop.schedule(() -> {}, 101, TimeUnit.MILLISECONDS)));
+        timers.forEach(Future::syncUninterruptibly);
+    }
+
+    /// Lets the event loops finish their work, and then puts the clock forward, which must be a [SkippingTicker]. No
+    /// periodic run is awaited afterwards, so the next event may be the first to see the new time.
+    public void passSilence(Duration time) {
+        awaitPeriodicRun();
+        ((SkippingTicker) ticker).skip(time);
     }
 
     /// Waits until the exchanges in flight have been checked against the current snapshot.

@@ -69,7 +69,7 @@ public final class TestGatewayOptions {
     @Nullable
     RequestTracer tracer;
 
-    Ticker ticker = Ticker.system();
+    Ticker ticker = new SkippingTicker();
 
     @Nullable
     ReloadableCertificates certificates;

@@ -32,10 +32,6 @@ public final class OnDemandTask {
         }
     }
 
-    public boolean isScheduled() {
-        return scheduled.get();
-    }
-
     private void run() {
         scheduled.set(false);
         hasWork = true;

@@ -18,7 +18,7 @@ class OnDemandTaskTest {
         task.request();
         time.advance(Duration.ofMinutes(1));
         assertThat(runs).hasValue(3);
-        assertThat(task.isScheduled()).isFalse();
+        assertThat(time.pending()).isZero();
 
         task.request();
         time.advance(Duration.ofSeconds(1));

@@ -79,7 +79,7 @@ public final class DatagramReplay extends Replay {
 
     @Override
     void runPeriodicTasks() {
-        long nowNanos = backlogs.loop.beginEvent();
+        long nowNanos = backlogs.loop.nowNanos();
         boolean blocked = reader.isBlocked();
         if (blocked) {
             pace.reset();
@@ -116,8 +116,7 @@ public final class DatagramReplay extends Replay {
 
     @Override
     void step() {
-        backlogs.loop.beginEvent();
-        super.step();
+        backlogs.loop.clock.during(super::step);
     }
 
     @Override
@@ -203,7 +202,6 @@ public final class DatagramReplay extends Replay {
 
     @Override
     void cut(DirectorRuntimeState director, RejectionCause cause) {
-        backlogs.loop.beginEvent();
         sessions.cut(director, cause);
     }
 

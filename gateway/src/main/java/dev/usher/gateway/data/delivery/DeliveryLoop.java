@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.foundation.time.EventClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import java.util.function.Consumer;
@@ -8,32 +9,26 @@ import java.util.function.Consumer;
 /// look at the clock. *Confined to that event loop.*
 public final class DeliveryLoop {
     public final Ticker ticker;
+    public final EventClock clock;
     public final Timers timers;
 
     private final Consumer<Throwable> onInternalError;
-    private long nowNanos;
 
     public DeliveryLoop(Ticker ticker, Timers timers, Consumer<Throwable> onInternalError) {
         this.ticker = ticker;
+        this.clock = new EventClock(ticker);
         this.timers = timers;
         this.onInternalError = onInternalError;
     }
 
     public long nowNanos() {
-        return nowNanos;
-    }
-
-    /// Reads the clock, and returns its time.
-    public long beginEvent() {
-        nowNanos = ticker.nanos();
-        return nowNanos;
+        return clock.nanos();
     }
 
     /// Runs the reaction to an event, so that a bug in it does not disturb the event loop.
     public void handle(Runnable reaction) {
-        beginEvent();
         try {
-            reaction.run();
+            clock.during(reaction);
         } catch (RuntimeException bug) {
             onInternalError.accept(bug);
         }

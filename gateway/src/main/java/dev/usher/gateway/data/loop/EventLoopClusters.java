@@ -54,11 +54,6 @@ public final class EventLoopClusters {
         this.protocolFailures = new LogThrottle(shared.ticker());
     }
 
-    boolean hasSlowStart() {
-        return clusters.values().stream()
-                .anyMatch(pooled -> !pooled.cluster().slowStart().isZero());
-    }
-
     /// Advances slow starts.
     public void updateShares(long nowNanos) {
         clusters.values().forEach(cluster -> cluster.updateShares(nowNanos));

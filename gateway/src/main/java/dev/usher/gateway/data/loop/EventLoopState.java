@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.loop;
 
-import dev.usher.foundation.time.OnDemandTask;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
@@ -72,8 +71,6 @@ public final class EventLoopState {
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
 
-    private final OnDemandTask periodicTask;
-    private int tcpConnections;
     private long periodicRuns;
     private long schedules;
     private boolean closesDownstream;
@@ -103,40 +100,7 @@ public final class EventLoopState {
         this.splits = new SplitQueue(eventLoop, memory.exports);
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
-        this.periodicTask = new OnDemandTask(Timers.on(eventLoop), PERIOD, () -> {
-            runPeriodicTasks();
-            return !isIdle();
-        });
-        shared.snapshots().onPublished(_ -> periodicTask.request());
-        periodicTask.request();
-    }
-
-    /// Resumes the periodic tasks, as there is something to watch.
-    public void wake() {
-        periodicTask.request();
-    }
-
-    /// Counts the connections of TCP listeners from their accept on, since handshakes can overload an event loop too.
-    public void addTcpConnections(int change) {
-        tcpConnections += change;
-        wake();
-    }
-
-    /// Whether it runs no periodic tasks, as it has no connection and nothing else to watch. For any thread.
-    public boolean isResting() {
-        return !periodicTask.isScheduled();
-    }
-
-    private boolean isIdle() {
-        return tcpConnections == 0
-                && http.clients.connections() == 0
-                && relayGroups.stream().allMatch(RelayGroup::isIdle)
-                && unreadMessages.messages() == 0
-                && !pools.hasConnections()
-                && fallbacks.isEmpty()
-                && !clusters.hasSlowStart()
-                && !lag.isLate()
-                && memory.plentiful();
+        var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
     }
 
     private static void logUnread(EndpointHealth endpoint, long messages) {
@@ -154,10 +118,6 @@ public final class EventLoopState {
 
     /// Ends a step. Open requests and waiting messages are measured only now.
     public void handOverTallies() {
-        if (memory.scarce()) {
-            // An allocation may have failed on another thread, and only a periodic run ends the shortage.
-            periodicTask.request();
-        }
         http.clients.liveExchanges().forEach(RelayedExchange::tally);
         relayGroups.forEach(RelayGroup::tally);
         tallies.handOver();
@@ -171,7 +131,6 @@ public final class EventLoopState {
     /// Tells `traffic` of snapshots, failed Directors and the shutdown from now on.
     public void register(RelayGroup traffic) {
         relayGroups.add(traffic);
-        periodicTask.request();
     }
 
     /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.

@@ -59,10 +59,6 @@ public final class EventLoops {
         }
     }
 
-    public boolean areAllResting() {
-        return states.values().stream().allMatch(EventLoopState::isResting);
-    }
-
     public List<EventLoopState> states() {
         return List.copyOf(states.values());
     }

@@ -138,11 +138,6 @@ public final class FallbackRouter {
         return target.fallback() == null ? null : switches.get(new Services(target.first(), target.fallback()));
     }
 
-    /// Whether the last [#poll] has found no route with a fallback.
-    boolean isEmpty() {
-        return seenChanges.isEmpty();
-    }
-
     /// Updates all switches, and returns whether any has changed since the last call.
     public boolean poll() {
         followSnapshot();

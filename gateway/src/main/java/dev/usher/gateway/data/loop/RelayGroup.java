@@ -42,11 +42,6 @@ public interface RelayGroup {
         return 0;
     }
 
-    /// Whether it needs no periodic run until it calls [EventLoopState#wake].
-    default boolean isIdle() {
-        return false;
-    }
-
     /// Whether it has finished for good, and needs no more calls.
     default boolean hasEnded() {
         return false;

@@ -44,7 +44,7 @@ public record TokenUsageCollector(EventLoops loops) implements TokenUsageProvide
     public CompletableFuture<Map<TokenDigest, TokenTraffic>> takeTraffic(long nowMillis) {
         return loops.collect(
                         state -> {
-                            long now = state.http.loop.lastNanos();
+                            long now = state.http.loop.clock.nanos();
                             state.http
                                     .clients
                                     .liveExchanges()

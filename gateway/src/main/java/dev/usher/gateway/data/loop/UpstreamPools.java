@@ -171,10 +171,6 @@ public final class UpstreamPools {
         });
     }
 
-    boolean hasConnections() {
-        return pools.values().stream().anyMatch(pool -> pool.connections() > 0);
-    }
-
     /// Adds the open connections, and the latencies since the previous call.
     void addTo(TrafficSample sample) {
         pools.forEach((key, pool) -> {

@@ -149,7 +149,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         private final AuthenticatedExchange original;
 
         /// When it was offered, and then when it was sent.
-        private long sinceNanos = state.http.loop.lastNanos();
+        private long sinceNanos = state.http.loop.clock.nanos();
 
         private ByteBuf body = Unpooled.EMPTY_BUFFER;
         private @Nullable HttpExchange exchange;
@@ -190,7 +190,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
         public void onComplete() {
             if (collecting) {
                 collecting = false;
-                completeNanos = state.http.loop.lastNanos();
+                completeNanos = state.http.loop.clock.nanos();
                 awaitingOriginal.add(this);
             }
         }
@@ -209,7 +209,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
             var to = route(original);
             if (to != null && Authoriser.canSetHeaders(to) && openFiles.tryTakeSpare(1)) {
                 sent.add(this);
-                sinceNanos = state.http.loop.readClock();
+                sinceNanos = state.http.loop.clock.exactNanos();
                 all.addLast(this);
                 exchange = request.send(to, body, HttpCopyQueue.this, this::onEnded);
                 releaseBody();

@@ -32,7 +32,7 @@ record HttpExchangeRecorder(
 
     @Override
     public boolean countForToken(AuthenticatedExchange exchange, int requests, long bytes) {
-        return state.tokenTraffic.count(exchange, requests, bytes, state.http.loop.lastNanos());
+        return state.tokenTraffic.count(exchange, requests, bytes, state.http.loop.clock.nanos());
     }
 
     @Override

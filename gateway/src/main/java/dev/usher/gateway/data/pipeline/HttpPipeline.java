@@ -53,7 +53,6 @@ public final class HttpPipeline {
         eventLoop.execute(() -> readProxyHeader(listener, channel, connection -> {
             var state = loops.stateOf(channel.eventLoop());
             var settings = connection.setup().settings();
-            state.wake();
             // 3. TLS ends here, with the client's certificate if one is asked for.
             terminateTls(connection, channel, state);
             // 4. Each request passes route, the cluster's allow-list and token.
@@ -141,7 +140,7 @@ public final class HttpPipeline {
         @Override
         public void connectUpstream(HttpExchange exchange) {
             if (!exchange.triedDirectors().any()) {
-                var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.lastNanos());
+                var limit = authoriser.checkRate(exchange.authenticated(), state.http.loop.clock.nanos());
                 if (limit != null) {
                     exchange.summary().setDetail(limit);
                     exchange.reject(RejectionCause.RATE_LIMITED);

@@ -44,7 +44,6 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
 
     @Override
     public Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done) {
-        state.http.loop.readClock();
         var connection = AdmittedConnection.of(listener, NOBODY, NOBODY);
         var authoriser = new Authoriser(listener, state, null);
         var dispatcher = new Dispatcher(listener, state, directors, endpoint);

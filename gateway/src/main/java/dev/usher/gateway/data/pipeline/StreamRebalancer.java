@@ -59,7 +59,6 @@ public final class StreamRebalancer {
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private volatile @Nullable OnDemandTask periods;
-    private long countedVersion = -1;
     private boolean hasStreams;
     private boolean settled;
 
@@ -155,16 +154,11 @@ public final class StreamRebalancer {
                 onCounted(count.join(), due, now);
             }
         }
-        if (counting == null && (!due.isEmpty() || countIsDue && mayCountDiffer(snapshot))) {
-            countedVersion = snapshot.version();
+        if (counting == null && (!due.isEmpty() || countIsDue)) {
             // Queued behind the moves, so that no stream is picked twice.
             counting = loops.collectAll(this::count);
         }
         return steadyVersion < 0 || !settled && hasStreams || counting != null || !targets.isEmpty();
-    }
-
-    private boolean mayCountDiffer(ConfigurationSnapshot snapshot) {
-        return hasStreams || snapshot.version() != countedVersion || !loops.areAllResting();
     }
 
     /// Whether there is no change to take note of.

@@ -82,7 +82,7 @@ final class TcpExchangeRegistry implements RelayGroup {
     @Override
     public void runPeriodicTasks(long nowNanos) {
         clock.tick(nowNanos);
-        if (isIdle()) {
+        if (byConnection.isEmpty()) {
             return;
         }
         long nowMillis = ticker.epochMillis();
@@ -137,11 +137,6 @@ final class TcpExchangeRegistry implements RelayGroup {
     @Override
     public void tally() {
         forEach(awake, TcpExchange::tally);
-    }
-
-    @Override
-    public boolean isIdle() {
-        return byConnection.isEmpty();
     }
 
     @Override

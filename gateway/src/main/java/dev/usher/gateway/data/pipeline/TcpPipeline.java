@@ -68,10 +68,7 @@ public final class TcpPipeline {
 
     private void start(ListenerContext listener, Channel channel) {
         var setup = listener.setup();
-        var state = loops.stateOf(channel.eventLoop());
-        state.addTcpConnections(1);
         channel.closeFuture().addListener(_ -> {
-            state.addTcpConnections(-1);
             listener.meters.connectionClosed();
             if (channel.hasAttr(TcpExchange.PLACE)) {
                 channel.attr(TcpExchange.PLACE).get().onSocketClosed();

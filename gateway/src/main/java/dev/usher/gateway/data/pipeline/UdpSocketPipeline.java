@@ -142,8 +142,6 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
 
     @Override
     public @Nullable RejectionCause authorise(IpAddress source) {
-        // Each datagram without a session comes here first.
-        state.wake();
         return switch (authoriser.authorise(source, ServerName.NONE, PresentedToken.Known.NONE)) {
             case StageResult.Rejected<AuthenticatedExchange> rejected -> {
                 boolean sameForAll = route != null
@@ -332,18 +330,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     @Override
     public void finish() {
         finishing = true;
-        state.wake();
         relay.finish();
         copies.finish();
         if (replays != null) {
             // A replay cannot begin once the socket is closed.
             replays.finish();
         }
-    }
-
-    @Override
-    public boolean isIdle() {
-        return !finishing && relay.isIdle();
     }
 
     @Override

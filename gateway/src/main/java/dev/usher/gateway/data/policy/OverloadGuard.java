@@ -59,10 +59,6 @@ public final class OverloadGuard {
             this.dueNanos = dueNanos;
         }
 
-        public boolean isLate() {
-            return lateRuns > 0;
-        }
-
         /// @param nextDueNanos when the task should run again
         public void onRun(long nowNanos, long nextDueNanos) {
             long limitNanos = settings.eventLoopLag().toNanos();

@@ -15,11 +15,9 @@ import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
@@ -58,7 +56,7 @@ class TlsHandshakeIT {
     /// As OpenSSL and curl do when they do not trust the certificate.
     @Test
     void anUnencryptedAlertIsLoggedByItsName() throws Exception {
-        var clientHello = clientHello();
+        var clientHello = authority.clientHello();
         try (var certificates = certificates();
                 var gateway = TestGatewayOptions.with().tls(certificates).start();
                 var socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
@@ -69,16 +67,6 @@ class TlsHandshakeIT {
 
             assertThat(gateway.logEntry(0).detail()).isEqualTo("the client sent the TLS alert unknown_ca");
         }
-    }
-
-    /// The first message of a client with TLS 1.3.
-    private static byte[] clientHello() throws Exception {
-        var engine = new TestCertificates().clientContext().createSSLEngine();
-        engine.setUseClientMode(true);
-        engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-        var bytes = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-        engine.wrap(ByteBuffer.allocate(0), bytes);
-        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     /// `timeouts.header` limits the time to a request, not that to the end of the handshake.

@@ -5,44 +5,31 @@ import static dev.usher.gateway.testkit.Sockets.connect;
 import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.report.OverviewRecorder;
 import dev.usher.gateway.testkit.RawClient;
+import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What ends the rest of an event loop, of a silent connection or of the verdict.
+/// What ends the rest of a silent connection or of the verdict.
 class RestIT {
 
-    private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+    private static final Duration HOUR = Duration.ofHours(1);
 
     private final SocketDirector director = new SocketDirector("a");
-    private final Clocks time = new Clocks(new AtomicLong(), new AtomicLong());
-
-    private record Clocks(AtomicLong skippedMillis, AtomicLong steppedMillis) implements Ticker {
-        @Override
-        public long nanos() {
-            return Ticker.system().nanos() + skippedMillis.get() * 1_000_000;
-        }
-
-        @Override
-        public long epochMillis() {
-            return Ticker.system().epochMillis() + skippedMillis.get() + steppedMillis.get();
-        }
-    }
+    private final SkippingTicker time = new SkippingTicker();
 
     @AfterEach
     void closeDirector() {
@@ -51,15 +38,14 @@ class RestIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"http, timeouts: {header: 100ms}", "tcp, timeouts: {idle: 100ms}"})
-    void aConnectionToARestingEventLoopTimesOut(String protocol) throws IOException {
+    void aConnectionToAQuietGatewayTimesOut(String protocol) throws IOException {
 
         try (var gateway = options("protocol: " + protocol).start()) {
-            await("the event loop rests", gateway.dataPlane().eventLoops()::areAllResting);
+            gateway.passSilence(HOUR);
 
             try (var client = RawClient.connect(gateway.port())) {
                 assertThat(client.ended()).isTrue();
             }
-            await("it rests again", gateway.dataPlane().eventLoops()::areAllResting);
         }
     }
 
@@ -73,6 +59,26 @@ class RestIT {
             write(device, "a\n");
 
             assertThat(director.readNextConnection()).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aMessageAfterARestHasTheWholeQueueTimeout() throws IOException {
+        try (var gateway = options("protocol: tcp, framing: lf, timeouts: {idle: 1d}")
+                        .start();
+                var device = connect(gateway.port())) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            awaitResting(gateway, 1);
+            gateway.passSilence(HOUR);
+
+            write(device, "a\n");
+            device.shutdownOutput();
+            await("the message waits", () -> gateway.ledger().waiting() == 1);
+            gateway.awaitPeriodicRun();
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            assertThat(director.readNextConnection()).isEqualTo("a\n");
+            assertThat(gateway.logEntry(0).cause()).isNull();
         }
     }
 
@@ -92,14 +98,18 @@ class RestIT {
     @ValueSource(booleans = {false, true})
     void aTokenExpiresDuringARest(boolean byStepOfTheClock) throws IOException {
         try (var gateway = options("protocol: tcp, token: first_line, timeouts: {idle: 1d}")
-                        .token("brief", "short", time.epochMillis() + HOUR_MILLIS)
+                        .token("brief", "short", time.epochMillis() + HOUR.toMillis())
                         .start();
                 var device = connect(gateway.port())) {
             write(device, "Bearer short\n");
             var _ = director.accept();
             awaitResting(gateway, 1);
 
-            (byStepOfTheClock ? time.steppedMillis : time.skippedMillis).addAndGet(HOUR_MILLIS);
+            if (byStepOfTheClock) {
+                time.stepWallClock(HOUR);
+            } else {
+                time.skip(HOUR);
+            }
 
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.TOKEN_EXPIRED);
         }
@@ -203,7 +213,7 @@ class RestIT {
 
     private void awaitResting(TestGateway gateway, int expected) {
         await(expected + " connections rest", () -> {
-            time.skippedMillis.addAndGet(10);
+            time.skip(Duration.ofMillis(10));
             return gateway.restingConnections() == expected;
         });
     }

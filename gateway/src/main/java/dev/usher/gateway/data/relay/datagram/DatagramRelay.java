@@ -262,7 +262,6 @@ public final class DatagramRelay {
     ///
     /// @return how many sockets that were
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
-        context.loop.beginEvent();
         int count = shared.values().stream()
                 .mapToInt(each -> each.cut(director, cause))
                 .sum();
@@ -310,7 +309,6 @@ public final class DatagramRelay {
 
     /// Ends all sessions and drops what waits, but leaves the listening socket open.
     public void endSessions(RejectionCause cause) {
-        context.loop.beginEvent();
         sessions.all().forEach(session -> sessions.end(session, cause));
         closeSinks(cause);
         context.retiring.forEach(each -> each.close(false));
@@ -320,7 +318,6 @@ public final class DatagramRelay {
 
     /// Shows `gauge` what waits.
     public void measure(BacklogGauge gauge) {
-        context.loop.beginEvent();
         // There can be thousands of sessions, and as a rule none has a datagram waiting.
         if (context.backlogs.waitingBytes() > 0) {
             for (var session : sessions.all()) {
@@ -343,11 +340,6 @@ public final class DatagramRelay {
     public int inFlight() {
         int queues = shared.values().stream().mapToInt(SharedSinks::inFlight).sum();
         return sessions.size() + queues + context.retiring.size();
-    }
-
-    /// Whether [#check] has nothing to look at.
-    public boolean isIdle() {
-        return shared.isEmpty() && inFlight() == 0 && context.backlogs.unread.messages() == 0;
     }
 
     /// Whether it has finished, and no datagram is in doubt that a failure could still bring back.

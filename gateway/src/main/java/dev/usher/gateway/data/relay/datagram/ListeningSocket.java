@@ -96,8 +96,7 @@ final class ListeningSocket {
         do {
             datagrams = readRound.getAsInt();
             total += datagrams;
-            context.loop.beginEvent();
-            lastReadNanos = context.loop.nowNanos();
+            lastReadNanos = context.loop.clock.exactNanos();
         } while (datagrams >= ROUND_DATAGRAMS && lastReadNanos - startNanos < allowedNanos && socket.isOpen());
         if (total >= ROUND_DATAGRAMS) {
             return Duration.ZERO;

@@ -35,7 +35,7 @@ public final class ClientConnections {
     public void checkTimeouts(boolean memoryShort, int newHeldBytesMax) {
         loop.heldBytesMax = newHeldBytesMax;
         loop.heldBytesGrowth = 0;
-        long now = loop.readClock();
+        long now = loop.clock.exactNanos();
         pendingBytes = 0;
         // Backwards, as a connection may remove itself.
         for (int i = connections.size() - 1; i >= 0; i--) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.foundation.time.EventClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
@@ -29,7 +30,7 @@ public final class HttpEventLoopState {
     public final RandomGenerator random;
     public final Ticker ticker;
 
-    private long lastNanos;
+    public final EventClock clock;
 
     /// How many bytes of one HTTP/2 connection may wait for slow Directors.
     public int heldBytesMax;
@@ -46,25 +47,12 @@ public final class HttpEventLoopState {
         this.random = random;
         this.heldBytesMax = heldBytesMax;
         this.unfinishedInput = new UnfinishedInputBudget(heldBytesMax);
-        this.lastNanos = ticker.nanos();
+        this.clock = new EventClock(ticker);
     }
 
     /// The most to read from a client at once, which a stalled connection then holds. Less with little free memory.
     public int readBytesMax() {
         return Integer.highestOneBit(Math.clamp(heldBytesMax / 32, 64 << 10, 256 << 10));
-    }
-
-    /// Reads the clock; every handler does so when it begins to read, so that [#lastNanos] is exact enough for
-    /// timeouts.
-    public long readClock() {
-        lastNanos = ticker.nanos();
-        return lastNanos;
-    }
-
-    /// When the clock was read last: at the beginning of the current event, or for a rare one up to 100 ms ago, when
-    /// timeouts were checked. Reading it a dozen times for each request would take 5 % of the CPU time.
-    public long lastNanos() {
-        return lastNanos;
     }
 
     /// Gives the head that was parsed last to its exchange, which returns it with [#recycle].

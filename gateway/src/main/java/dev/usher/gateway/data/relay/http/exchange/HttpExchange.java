@@ -111,7 +111,6 @@ public final class HttpExchange extends RelayedExchange {
     private void afterJwtCheck() {
         try {
             if (!hasEnded()) {
-                context.loop().readClock();
                 authorise();
             }
         } catch (RuntimeException | OutOfMemoryError error) {
@@ -269,7 +268,7 @@ public final class HttpExchange extends RelayedExchange {
     }
 
     private boolean tryQuote() {
-        return slot != null && slot.director().tryQuote(lastNanos());
+        return slot != null && slot.director().tryQuote(eventNanos());
     }
 
     /// Tells the balancer and the circuit breaker. A busy Director has neither failed nor succeeded, and the same holds
@@ -279,7 +278,7 @@ public final class HttpExchange extends RelayedExchange {
         var head = request.head();
         if (slot != null && peers != null) {
             long path = HashKeys.of(head.bytes, head.pathStart, head.pathEnd);
-            summary.directorAtFault = peers.record(slot.endpoint(), answer, bindingKey, path, lastNanos());
+            summary.directorAtFault = peers.record(slot.endpoint(), answer, bindingKey, path, eventNanos());
         }
         boolean failed = answer == ExchangeOutcome.FAILED || answer == ExchangeOutcome.UNAVAILABLE;
         var failure =
@@ -389,7 +388,7 @@ public final class HttpExchange extends RelayedExchange {
         var grace = authenticated().routed().cluster().rebalance().grace();
         return !client.isWithinGrpcMessage()
                 && pendingBytes() == 0
-                && context.loop().lastNanos() - summary.authorisedNanos >= grace.toNanos();
+                && context.loop().clock.nanos() - summary.authorisedNanos >= grace.toNanos();
     }
 
     /// An event stream ends regularly.
@@ -429,7 +428,7 @@ public final class HttpExchange extends RelayedExchange {
         if (director == null) {
             return false;
         }
-        long nowNanos = context.loop().readClock();
+        long nowNanos = context.loop().clock.exactNanos();
         updateWait(director, nowNanos);
         boolean inVain = wait.isInVain(request, director.receivedBytes(), nowNanos);
         if (inVain && outcome != null) {

@@ -59,7 +59,8 @@ public abstract class OwnRequest implements ClientStream {
                 stages.connection(), stages.authoriser(), dispatcher, new Recorder(stages.recorder(), done));
         var context = new ClientConnectionContext(
                 loop, own, original.settings(), original.peer(), original.forwardingHeaders(), original.identities());
-        exchange = new HttpExchange(this, context, loop.lastNanos(), loop.lastNanos());
+        long nowNanos = loop.clock.nanos();
+        exchange = new HttpExchange(this, context, nowNanos, nowNanos);
         return exchange;
     }
 

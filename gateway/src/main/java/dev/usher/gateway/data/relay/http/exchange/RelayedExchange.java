@@ -339,7 +339,7 @@ public abstract class RelayedExchange {
 
     /// Gives a response that has just begun its own time before a scheduled cut.
     void postponeCut() {
-        cutNanos = context.loop().lastNanos() + ROUTE_CHANGE_NANOS;
+        cutNanos = context.loop().clock.nanos() + ROUTE_CHANGE_NANOS;
     }
 
     /// Returns the cause of the scheduled cut if its time has come, once; else null.
@@ -456,8 +456,8 @@ public abstract class RelayedExchange {
     }
 
     /// The time of the current event on its event loop.
-    public long lastNanos() {
-        return context.loop().lastNanos();
+    public long eventNanos() {
+        return context.loop().clock.nanos();
     }
 
     public long epochMillis() {
@@ -467,6 +467,8 @@ public abstract class RelayedExchange {
     /// The exact time where it is used: for the access log, and for exchanges that end otherwise than by a response.
     long now() {
         var loop = context.loop();
-        return stages().recorder().accessLogEnabled() || summary.cause != null ? loop.readClock() : loop.lastNanos();
+        return stages().recorder().accessLogEnabled() || summary.cause != null
+                ? loop.clock.exactNanos()
+                : loop.clock.nanos();
     }
 }

@@ -85,7 +85,7 @@ final class RelayedRequest implements BodySink {
     void sendTo(BodySink stream, boolean reportsUnprocessed) {
         director = stream;
         directorReportsUnprocessed = reportsUnprocessed;
-        sentNanos = loop.lastNanos();
+        sentNanos = loop.clock.nanos();
         if (body != null) {
             body.writeTo(stream);
         }
@@ -150,7 +150,7 @@ final class RelayedRequest implements BodySink {
             observer.onComplete();
         }
         complete = true;
-        completeNanos = loop.lastNanos();
+        completeNanos = loop.clock.nanos();
         trailer = newTrailer;
         if (director != null) {
             director.end(head.identity.withoutReplaced(newTrailer, tokenHeader));

@@ -60,7 +60,7 @@ final class Http1ClientStream implements ClientStream {
     void startExchange(ByteBuf in, long startedNanos) {
         body = ProxiedMessageBody.of(context.loop().requestHead);
         connection.enter(DownstreamState.BODY);
-        var current = createExchange(startedNanos, context.loop().lastNanos());
+        var current = createExchange(startedNanos, context.loop().clock.nanos());
         current.start(in.readableBytes());
         if (!current.hasEnded()) {
             relayRequestBody(in, current);

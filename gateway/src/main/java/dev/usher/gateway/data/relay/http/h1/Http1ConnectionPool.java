@@ -80,7 +80,7 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     /// @param reusable whether another exchange may use it
     void release(Http1UpstreamHandler connection, boolean reusable) {
         if (reusable && !closed) {
-            connection.idleSinceNanos = loop.lastNanos();
+            connection.idleSinceNanos = loop.clock.nanos();
             idle.addLast(connection);
         } else {
             if (!connection.channel().isActive()) {

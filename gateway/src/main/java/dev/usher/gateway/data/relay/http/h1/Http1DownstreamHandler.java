@@ -47,7 +47,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         this.http2 = http2;
         this.input = new Http1RequestReader(this, context);
         this.timeout = new DownstreamTimeout(
-                context.loop()::lastNanos, context.settings().timeouts());
+                context.loop().clock::nanos, context.settings().timeouts());
     }
 
     Http1ClientStream stream() {
@@ -71,9 +71,8 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
-        context.loop().readClock();
         wake();
-        input.onRead(in);
+        context.loop().clock.during(() -> input.onRead(in));
     }
 
     /// Hands the connection over to a handler for HTTP/2, whose first bytes are `in`.

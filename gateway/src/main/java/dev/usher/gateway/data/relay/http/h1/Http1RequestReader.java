@@ -117,7 +117,7 @@ final class Http1RequestReader {
             return false;
         }
         if (headParser.beforeFirstByte()) {
-            headStartedNanos = loop.lastNanos();
+            headStartedNanos = loop.clock.nanos();
         }
         int length = headParser.parse(in, loop.requestHead, headBytesMax);
         if (length == HttpHeadParser.INCOMPLETE) {

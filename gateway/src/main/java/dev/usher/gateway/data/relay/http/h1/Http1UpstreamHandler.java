@@ -188,13 +188,12 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
-        loop.readClock();
         if (exchange == null) {
             // An unrequested response must not become the answer to the next request.
             ctx.close();
             return;
         }
-        read(partialHead.isEmpty() ? in : partialHead.append(in, channel()));
+        loop.clock.during(() -> read(partialHead.isEmpty() ? in : partialHead.append(in, channel())));
     }
 
     private void read(ByteBuf in) {

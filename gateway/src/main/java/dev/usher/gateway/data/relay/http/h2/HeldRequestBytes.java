@@ -35,7 +35,7 @@ final class HeldRequestBytes {
     void add(int difference) {
         bytes += difference;
         loop.heldBytesGrowth += difference;
-        lastChangeNanos = loop.lastNanos();
+        lastChangeNanos = loop.clock.nanos();
     }
 
     boolean isWithinLimit() {

@@ -59,7 +59,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
         this.context = context;
         this.startedNanos = startedNanos;
         this.timeout = new DownstreamTimeout(
-                context.loop()::lastNanos, context.settings().timeouts());
+                context.loop().clock::nanos, context.settings().timeouts());
     }
 
     @Nullable

@@ -145,12 +145,11 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
-        read(in);
+        loop.clock.during(() -> read(in));
     }
 
     void read(ByteBuf in) {
         reading = true;
-        loop.readClock();
         var partial = pending.bytes();
         while (partial != null && in.isReadable()) {
             partial =

@@ -46,7 +46,7 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
     @Override
     public void startRequest(HttpExchange newExchange, HttpHead request, int bodyBytesHere) {
         exchange = newExchange;
-        startedNanos = upstream.loop.lastNanos();
+        startedNanos = upstream.loop.clock.nanos();
         var block = Http2HeadWriter.request(
                 request, DefaultHost.of(request, upstream.channel()), newExchange, upstream.encrypted, upstream.http2);
         if (block.listSize() > upstream.peerSettings().headerListMax()) {

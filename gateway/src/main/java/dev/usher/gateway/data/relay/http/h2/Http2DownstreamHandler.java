@@ -96,11 +96,12 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         super(context.loop(), http2, context.settings().limits().headerBytes(), STREAM_WINDOW, STREAM_WINDOW_MAX);
         this.context = context;
         this.clients = clients;
-        this.timeout = new DownstreamTimeout(loop::lastNanos, context.settings().timeouts());
+        this.timeout =
+                new DownstreamTimeout(loop.clock::nanos, context.settings().timeouts());
         this.earlyResets = new FrameBudget(loop.ticker, EARLY_RESETS_MAX, EARLY_RESET_NANOS);
         this.rejections = new FrameBudget(loop.ticker, REJECTIONS_MAX, REJECTION_NANOS);
         this.share = loop.unfinishedInput.new Share();
-        this.lastProgressNanos = loop.lastNanos();
+        this.lastProgressNanos = loop.clock.nanos();
     }
 
     /// Whether a connection that starts with `in` speaks HTTP/2 without having negotiated it (RFC 9113, 3.3).
@@ -207,7 +208,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             remember(streamId);
             return false;
         }
-        var stream = new Http2ClientStream(streamId, this, context, loop.lastNanos());
+        var stream = new Http2ClientStream(streamId, this, context, loop.clock.nanos());
         streams.put(streamId, stream);
         lastUpload = endStream ? lastUpload : stream;
         try {
@@ -315,7 +316,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     public void onReset(int streamId, long error) throws Http2Exception {
         if (streams.get(streamId) instanceof Http2ClientStream stream
                 && stream.exchange() != null
-                && loop.lastNanos() - stream.startedNanos < EARLY_NANOS
+                && loop.clock.nanos() - stream.startedNanos < EARLY_NANOS
                 && !earlyResets.tryTake(1)) {
             throw connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many streams reset");
         }
@@ -454,7 +455,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
 
     private void wake() {
         if (Objects.requireNonNull(registration).wake()) {
-            lastProgressNanos = loop.lastNanos();
+            lastProgressNanos = loop.clock.nanos();
         }
     }
 

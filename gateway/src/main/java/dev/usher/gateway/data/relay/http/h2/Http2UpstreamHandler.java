@@ -164,7 +164,7 @@ final class Http2UpstreamHandler extends Http2Connection {
         super.remove(stream);
         pool.onCapacityChange();
         if (streams.isEmpty()) {
-            idleSinceNanos = loop.lastNanos();
+            idleSinceNanos = loop.clock.nanos();
             closeIfUnused();
         }
     }
@@ -184,7 +184,7 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        lastReadNanos = loop.lastNanos();
+        lastReadNanos = loop.clock.nanos();
         super.channelReadComplete(ctx);
     }
 

@@ -93,7 +93,7 @@ final class PartRequest extends OwnRequest {
                 : head.isGrpc ? GRPC_GZIP : HTTP_GZIP;
         head.encoded = null;
         started = true;
-        startedNanos = export.lastNanos();
+        startedNanos = export.eventNanos();
         start(export.authenticated(), bytes);
     }
 
@@ -195,7 +195,7 @@ final class PartRequest extends OwnRequest {
         if (owner != null && answer != null && answer.meaning() == DirectorAnswer.Meaning.ACCEPTED) {
             var linger =
                     exchange().authenticated().routed().cluster().balancing().drainLinger();
-            owner.recordSpansTaken(startedNanos, export.lastNanos(), linger.toNanos());
+            owner.recordSpansTaken(startedNanos, export.eventNanos(), linger.toNanos());
         }
     }
 }

@@ -47,7 +47,7 @@ public final class TraceExport implements DirectorStream {
         this.exchange = exchange;
         this.delivery = delivery;
         this.memory = memory;
-        this.intervalStartNanos = exchange.lastNanos();
+        this.intervalStartNanos = exchange.eventNanos();
 
         this.bodyBytesMax = settings().exportBytesMax() + (exchange.requestHead().isGrpc ? GRPC_PREFIX_BYTES : 0);
     }

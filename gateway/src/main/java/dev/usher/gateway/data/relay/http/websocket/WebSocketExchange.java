@@ -71,7 +71,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         // A drain or shutdown that began during the handshake has closed only the WebSockets that were open then.
         var cause = stages().connection().whyWebSocketCloses(Objects.requireNonNull(director()));
         if (cause != null) {
-            scheduleCut(lastNanos(), cause);
+            scheduleCut(eventNanos(), cause);
         }
         client.openWebSocket(response, requestHead().otherSubprotocolsEnd > 0);
     }
@@ -106,7 +106,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
     public void onClientBytes(ByteBuf in) {
         toDirector.relay(in);
         if (state == State.DRAINING) {
-            clientDeadlineNanos = context.loop().lastNanos() + SILENCE_NANOS;
+            clientDeadlineNanos = context.loop().clock.nanos() + SILENCE_NANOS;
         }
         endFinishedSides();
     }
@@ -156,7 +156,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
     /// Asks the client to reconnect. What it sends until it answers reaches the Director.
     private void drain(RejectionCause cause) {
         state = State.DRAINING;
-        clientDeadlineNanos = context.loop().readClock() + SILENCE_NANOS;
+        clientDeadlineNanos = context.loop().clock.exactNanos() + SILENCE_NANOS;
         startClosing(cause);
         endFinishedSides();
     }
@@ -170,7 +170,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         boolean wasOpen = state == State.OPEN;
         if (wasOpen || state == State.DRAINING) {
             state = State.CLOSING;
-            clientDeadlineNanos = context.loop().readClock() + ANSWER_NANOS;
+            clientDeadlineNanos = context.loop().clock.exactNanos() + ANSWER_NANOS;
         }
         if (wasOpen) {
             startClosing(cause);
@@ -181,7 +181,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         if (leavesNoTimeForDirector(cause)) {
             deadlineNanos = state == State.CLOSING
                     ? clientDeadlineNanos
-                    : context.loop().lastNanos();
+                    : context.loop().clock.nanos();
         }
         if (directorEnded && !toClient.ended()) {
             finish();

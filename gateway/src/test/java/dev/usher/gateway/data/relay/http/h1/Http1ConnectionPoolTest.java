@@ -101,7 +101,6 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
             tasks.runPendingTasks();
         }
         assertThat(taken).hasSize(count);
-        loop.readClock();
         for (var connection : taken) {
             connection.flush();
             connection.release(true);
