@@ -119,6 +119,7 @@ final class GracefulShutdown {
         }
         dataPlane.closeIdleDownstream();
         boolean finished = awaitInFlight();
+        dataPlane.cutOpeningConnections().join();
         int cut = finished ? 0 : dataPlane.cutAll().join();
         dataPlane.closeIdleDownstream();
         boolean disconnected = becomesZero(dataPlane::downstreamConnections, DISCONNECT_TIMEOUT);
@@ -192,7 +193,7 @@ final class GracefulShutdown {
     /// Clients repeat a request that finds a reused connection closed, but not one that fails on a new connection.
     private void awaitFirstRequests() {
         if (sockets.hasInherited()) {
-            // With systemd's sockets a restart refuses nobody, so TCP connections get this time too.
+            // With systemd's sockets a restart refuses nobody, so authorised TCP connections get this time too.
             pause(FIRST_REQUEST_TIME);
         } else {
             becomesZero(dataPlane::connectionsAwaitingFirstRequest, FIRST_REQUEST_TIME);

@@ -42,6 +42,7 @@ public record ListenerFigures(
     /// @param waiting how many were in memory and not confirmed at the end of the step
     /// @param spooled how many were in the spool then
     /// @param slowed some of the senders that their rate has held back
+    /// @param firstRequests how many HTTP connections brought their first request
     public record Step(
             double seconds,
             ListenerFlow flow,
@@ -52,14 +53,16 @@ public record ListenerFigures(
             long spoolBytes,
             @Nullable Obstacle obstacle,
             @Nullable SuspectMessages suspect,
-            Set<IpAddress> slowed) {
+            Set<IpAddress> slowed,
+            long firstRequests) {
         /// Gives troubles without a cluster that one, so that the cluster of a later route is not blamed for them.
         public Step blaming(ClusterName cluster) {
             return withTroubles(each -> each.cluster() == null ? each.at(cluster) : each);
         }
 
         public Step lasting(double time) {
-            return new Step(time, flow, troubles, held, waiting, spooled, spoolBytes, obstacle, suspect, slowed);
+            return new Step(
+                    time, flow, troubles, held, waiting, spooled, spoolBytes, obstacle, suspect, slowed, firstRequests);
         }
 
         public Step withTroubles(UnaryOperator<Trouble> change) {
@@ -67,7 +70,17 @@ public record ListenerFigures(
             troubles.forEach(
                     (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
             return new Step(
-                    seconds, flow, Map.copyOf(changed), held, waiting, spooled, spoolBytes, obstacle, suspect, slowed);
+                    seconds,
+                    flow,
+                    Map.copyOf(changed),
+                    held,
+                    waiting,
+                    spooled,
+                    spoolBytes,
+                    obstacle,
+                    suspect,
+                    slowed,
+                    firstRequests);
         }
     }
 

@@ -33,6 +33,12 @@ public record Trouble(
     /// The cause `tls_handshake_failed` for a sender that does not speak TLS at all.
     public static final String NOT_TLS = "not_tls";
 
+    /// The cause `tls_handshake_failed` when the gateway's timeout has ended the handshake.
+    public static final String SLOW_HANDSHAKE = "slow_handshake";
+
+    /// The cause `idle_timeout` for an HTTP connection on which no request has begun.
+    public static final String NO_REQUEST = "no_request";
+
     /// The cause `overloaded` at a time when the gateway was short of memory.
     static final String NO_MEMORY = "no_memory";
 
@@ -108,7 +114,8 @@ public record Trouble(
             case NO_MEMORY -> RejectionCause.OVERLOADED.code();
             case UPLOAD_CUT -> ABANDONED;
             case DISK_FAILED -> GIVEN_UP;
-            case NOT_TLS -> RejectionCause.TLS_HANDSHAKE_FAILED.code();
+            case NO_REQUEST -> RejectionCause.IDLE_TIMEOUT.code();
+            case NOT_TLS, SLOW_HANDSHAKE -> RejectionCause.TLS_HANDSHAKE_FAILED.code();
             default -> code;
         };
     }

@@ -64,8 +64,20 @@ record TroubleCourse(Trouble trouble, List<Step> steps) {
                         .anyMatch(sender -> keepsTrying(sender, hasData ? RETURNS_MIN : PERSISTENT_STEPS));
     }
 
+    /// In how many steps it met the address that it met in most.
+    long mostStepsOfOneSender() {
+        return inLast(steps.size()).senders().keySet().stream()
+                .mapToLong(sender -> stepsOf(sender).count())
+                .max()
+                .orElse(0);
+    }
+
+    private IntStream stepsOf(IpAddress sender) {
+        return stepsWith(each -> each.senders().getOrDefault(sender, 0L));
+    }
+
     private boolean keepsTrying(IpAddress sender, int spanMin) {
-        var seen = stepsWith(each -> each.senders().getOrDefault(sender, 0L)).summaryStatistics();
+        var seen = stepsOf(sender).summaryStatistics();
         return seen.getCount() >= RETURNS_MIN && seen.getMax() - seen.getMin() >= spanMin;
     }
 

@@ -19,6 +19,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     /// In a large fleet some Agent always restarts during a request.
     private static final double ABANDONED_SHARE_MIN = 0.01;
 
+    /// So many unused connections in a minute say nothing, even if they are the only new ones.
+    private static final int SPARE_CONNECTIONS = 2;
+
     /// @param withRepeats false if the finding of a backlog tells of the repeated exports
     Stream<Finding> all(boolean withRepeats) {
         return listener.steps().stream()
@@ -49,11 +52,24 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                                 < ABANDONED_SHARE_MIN * minute.in().count()) {
             return false;
         }
+        if (trouble.code().equals(Trouble.NO_REQUEST) && !meetsMostNewConnections(trouble)) {
+            return false;
+        }
         return concernsSenders(trouble)
                 || trouble.code().equals(Trouble.NOT_TLS)
                 || isTlsAtPlainPort(trouble)
                 || course(trouble).isSteady()
                 || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : TroubleCourse.PERSISTENT_STEPS);
+    }
+
+    /// Healthy Agents open spare connections, and scanners silent ones. Strangers therefore count only if one returns.
+    private boolean meetsMostNewConnections(Trouble trouble) {
+        var minute = inMinute(trouble);
+        long closed = course(trouble).mostStepsOfOneSender() > SCAN_STEPS ? minute.all() : minute.known();
+        long used = listener.steps().stream()
+                .mapToLong(ListenerFigures.Step::firstRequests)
+                .sum();
+        return closed > Math.max(used, SPARE_CONNECTIONS);
     }
 
     /// False if scanners may be behind it; it is then a note at most, unless it is steady.

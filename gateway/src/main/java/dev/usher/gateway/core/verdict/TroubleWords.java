@@ -137,6 +137,16 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.TEMPORARY,
                         "senders to %s {send|sent} plain text to its TLS port",
                         "Turn TLS on at the senders, or point them at a listener without tls.");
+            case Trouble.SLOW_HANDSHAKE ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "TLS handshakes at %s {time|timed} out",
+                        "Check the senders' network, or raise the listener's timeouts.handshake.");
+            case Trouble.NO_REQUEST ->
+                new TroubleWords(
+                        Nature.TEMPORARY,
+                        "most new connections to %s {time|timed} out before their first request",
+                        "Check the senders' network, or raise the listener's timeouts.header.");
             case Trouble.NO_MEMORY ->
                 new TroubleWords(
                         Nature.UNAVAILABLE,

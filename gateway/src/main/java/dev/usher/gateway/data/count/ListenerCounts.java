@@ -98,10 +98,11 @@ public final class ListenerCounts {
         tally.addAll(part);
     }
 
-    /// @param code that of its [Trouble]
-    public synchronized void onConnectionRefused(IpAddress source, StageResult.Rejected<?> rejected, String code) {
+    /// @param code that of its [Trouble]; null if the close is none
+    public synchronized void onConnectionRefused(
+            IpAddress source, StageResult.Rejected<?> rejected, @Nullable String code) {
         addRejections(rejected.cause(), 1);
-        if (!rejected.cause().isPlanned()) {
+        if (code != null) {
             tally.onFailed(
                     Trouble.of(false, code, TrafficUnit.CONNECTIONS, rejected.routed()),
                     source,

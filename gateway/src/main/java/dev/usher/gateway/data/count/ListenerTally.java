@@ -57,6 +57,7 @@ public final class ListenerTally {
     private final Map<Trouble, TroubleTally> troubles = new HashMap<>();
     private @Nullable Crowd crowd;
     private long waitingRequests;
+    private long firstRequests;
 
     /// What makes many senders cheap to count.
     private record Crowd(ServedBatch batch, RareSenderFilter filter) {}
@@ -160,11 +161,20 @@ public final class ListenerTally {
         return waitingRequests;
     }
 
+    void onFirstRequest() {
+        firstRequests++;
+    }
+
+    public long firstRequests() {
+        return firstRequests;
+    }
+
     /// Whether nothing was counted or noted. Senders are only counted together with an amount or a trouble.
     public boolean isEmpty() {
         return in.count() == 0
                 && in.bytes() == 0
                 && waitingRequests == 0
+                && firstRequests == 0
                 && troubles.isEmpty()
                 && slowed.isEmpty()
                 && held.isEmpty()
@@ -192,6 +202,7 @@ public final class ListenerTally {
         suspect = other.suspect == null ? suspect : other.suspect;
         withoutSeparator = other.withoutSeparator == null ? withoutSeparator : other.withoutSeparator;
         waitingRequests += other.waitingRequests;
+        firstRequests += other.firstRequests;
     }
 
     private @Nullable Crowd crowd() {

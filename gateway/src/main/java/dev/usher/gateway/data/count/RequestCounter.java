@@ -35,6 +35,10 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
         }
     }
 
+    public void onFirstRequest() {
+        tallies.of(meters.counts).onFirstRequest();
+    }
+
     public void onEnded(CountedRequest request) {
         var routed = request.routed();
         var fate = request.fate();

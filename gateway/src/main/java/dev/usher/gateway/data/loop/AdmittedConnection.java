@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.net.PresentedCertificate;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// A connection that an HTTP or TCP listener has admitted, once its client's address is known. *Confined to one event
@@ -17,11 +18,13 @@ public record AdmittedConnection(
         AppliedListenerSettings setup,
         IpAddress peer,
         IpAddress client,
-        PresentedCertificate certificate) {
+        PresentedCertificate certificate,
+        AtomicBoolean closeRecorded) {
 
     public static AdmittedConnection of(ListenerContext listener, IpAddress peer, IpAddress client) {
         var setup = listener.setup();
-        return new AdmittedConnection(listener, setup, peer, client, new PresentedCertificate(setup.clientVerifier()));
+        return new AdmittedConnection(
+                listener, setup, peer, client, new PresentedCertificate(setup.clientVerifier()), new AtomicBoolean());
     }
 
     /// Whether the client's address is from a proxy that is no longer in `proxy_protocol.accept_from`.
@@ -29,9 +32,12 @@ public record AdmittedConnection(
         return !client.equals(peer) && !listener.sendsProxyHeaders(peer);
     }
 
-    /// Counts and logs that the gateway closed the connection outside an exchange.
+    /// Counts and logs that the gateway closes the connection outside an exchange. Only the first cause is recorded,
+    /// since later ones, such as a failed handshake, are effects of the close.
     public void recordRejection(StageResult.Rejected<?> rejected, @Nullable String detail) {
-        listener.recordRejection(peer, client, rejected, setup.certificates() != null, detail);
+        if (!closeRecorded.getAndSet(true)) {
+            listener.recordRejection(peer, client, rejected, setup.certificates() != null, detail);
+        }
     }
 
     public void recordRejection(RejectionCause cause, @Nullable String detail) {

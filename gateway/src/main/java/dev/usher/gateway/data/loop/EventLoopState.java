@@ -49,6 +49,7 @@ public final class EventLoopState {
     public final ExportLanes exportLanes = new ExportLanes();
     public final FallbackRouter fallbacks;
     public final HttpRelay http;
+    public final OpeningConnections opening = new OpeningConnections();
     public final SplitQueue splits;
     public final SplitQueue splitsOfCopies;
     public final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
@@ -145,7 +146,7 @@ public final class EventLoopState {
     /// Closes the connections of clients as soon as nothing is lost by that.
     public void closeDownstream() {
         closesDownstream = true;
-        http.clients.closeIdle();
+        http.clients.closeIdle(_ -> true, RejectionCause.SHUTTING_DOWN);
         http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
         unreadMessages.recallUnlessHealthy();
@@ -153,7 +154,7 @@ public final class EventLoopState {
 
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
     public void closeHttpConnections(ListenerContext listener) {
-        http.clients.closeIdle(connection -> connection.belongsTo(listener));
+        http.clients.closeIdle(connection -> connection.belongsTo(listener), RejectionCause.LISTENER_CHANGED);
         http.clients.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
     }
 

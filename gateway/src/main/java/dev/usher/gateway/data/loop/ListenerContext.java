@@ -16,12 +16,10 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
-import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.ListenerMeters;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.director.ThrottleOrder;
-import dev.usher.gateway.data.net.ClientHandshakeFailure;
 import dev.usher.gateway.data.net.PresentedCertificate;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.observability.DecisionHistory;
@@ -301,8 +299,7 @@ public final class ListenerContext {
             boolean usesTls,
             @Nullable String detail) {
         var cause = rejected.cause();
-        boolean plainText = !isHttp() && ClientHandshakeFailure.NOT_TLS.equals(detail);
-        meters.counts.onConnectionRefused(source, rejected, plainText ? Trouble.NOT_TLS : cause.code());
+        meters.counts.onConnectionRefused(source, rejected, CloseDetails.troubleCode(cause, detail, isHttp()));
         var record = newRecord(peer, source, protocol(usesTls))
                 .routed(rejected.routed(), false, Token.nameIfJwt(rejected.token()))
                 .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null)

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.net;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.OpenSslCertificateException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -35,6 +36,7 @@ public final class ClientHandshakeFailure {
     private static final int SUBJECT_LENGTH_MAX = 200;
     public static final String NOT_TLS = "the client does not speak TLS";
 
+    public static final String TIMED_OUT = "the TLS handshake timed out (expected: its end within timeouts.handshake)";
     static final String EXPIRED = "the client certificate has expired";
     static final String REVOKED = "the client certificate is on the revocation list";
 
@@ -83,6 +85,9 @@ public final class ClientHandshakeFailure {
         }
         if (failure instanceof ClosedChannelException) {
             return "the client closed the connection during the TLS handshake";
+        }
+        if (failure instanceof SslHandshakeTimeoutException) {
+            return TIMED_OUT;
         }
         if (failure instanceof NotSslRecordException) {
             return NOT_TLS;

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.loop.AdmittedConnection;
+import dev.usher.gateway.data.loop.CloseDetails;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
@@ -108,6 +109,16 @@ record HttpExchangeRecorder(
     @Override
     public void onEnded(RejectionCause cause) {
         connection.recordRejection(cause, null);
+    }
+
+    @Override
+    public void onFirstRequest() {
+        counter().onFirstRequest();
+    }
+
+    @Override
+    public void onFirstRequestOverdue() {
+        connection.recordRejection(RejectionCause.IDLE_TIMEOUT, CloseDetails.NO_REQUEST);
     }
 
     @Override

@@ -98,16 +98,11 @@ public final class HttpPipeline {
 
     /// The connection may be silent for as long as a direct one before its first request.
     private void awaitProxyHeader(ListenerContext listener, Channel channel, Consumer<IpAddress> next) {
-        var clients = loops.stateOf(channel.eventLoop()).http.clients;
-        ChannelFutureListener onEarlyClose = _ -> {
-            clients.addAwaitingProxyHeader(-1);
-            listener.meters.connectionClosed();
-        };
-        clients.addAwaitingProxyHeader(1);
+        var state = loops.stateOf(channel.eventLoop());
+        ChannelFutureListener onEarlyClose = _ -> listener.meters.connectionClosed();
         channel.closeFuture().addListener(onEarlyClose);
-        var handler = new ProxyHeaderHandler(admission, listener, channel, addresses -> {
+        var handler = new ProxyHeaderHandler(admission, listener, state, channel, addresses -> {
             channel.closeFuture().removeListener(onEarlyClose);
-            clients.addAwaitingProxyHeader(-1);
             next.accept(IpAddress.of(addresses.source().getAddress()));
         });
         handler.start(listener.settings().timeouts().header());

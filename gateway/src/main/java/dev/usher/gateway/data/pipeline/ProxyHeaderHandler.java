@@ -4,7 +4,10 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.loop.CloseDetails;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.OpeningConnections;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
@@ -24,13 +27,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Some load balancers send the header only with the client's first data, so `timeouts.header` begins with the first
 /// byte. What follows must take the listener's settings anew, as hours may have passed. *Confined to one event loop.*
-final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
+final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter implements OpeningConnections.Opening {
     /// How often a silent connection looks whether its listener still serves.
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final ConnectionAdmission admission;
     private final ProcessCondition condition;
     private final ListenerContext listener;
+    private final OpeningConnections opening;
     private final Channel channel;
     private final IpAddress peer;
     private final Consumer<ProxyHeader.Forwarded> onAdmitted;
@@ -41,11 +45,13 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     ProxyHeaderHandler(
             ConnectionAdmission admission,
             ListenerContext listener,
+            EventLoopState state,
             Channel channel,
             Consumer<ProxyHeader.Forwarded> onAdmitted) {
         this.admission = admission;
         this.condition = admission.condition();
         this.listener = listener;
+        this.opening = state.opening;
         this.channel = channel;
         this.peer = ConnectionAdmission.peer(channel);
         this.onAdmitted = onAdmitted;
@@ -53,6 +59,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
 
     /// @param silenceMax how long the first byte may take
     void start(Duration silenceMax) {
+        opening.add(this);
         channel.pipeline().addLast(this, new ProxyHeaderDecoder(true, this::onHeader));
         awaitFirstByte(silenceMax);
     }
@@ -66,14 +73,25 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
         var step = remaining.compareTo(CHECK_INTERVAL) < 0 ? remaining : CHECK_INTERVAL;
         timeout = Timers.on(channel.eventLoop()).after(step, () -> {
             if (listener.isClosed() || condition.shuttingDown()) {
-                channel.close();
+                cut(listener.isClosed() ? RejectionCause.LISTENER_CHANGED : RejectionCause.SHUTTING_DOWN);
             } else if (step.equals(remaining)) {
-                listener.recordRejection(peer, RejectionCause.IDLE_TIMEOUT, "no PROXY header and no data");
-                channel.close();
+                close(RejectionCause.IDLE_TIMEOUT, CloseDetails.NO_PROXY_HEADER);
             } else {
                 awaitFirstByte(remaining.minus(step));
             }
         });
+    }
+
+    @Override
+    public void cut(RejectionCause cause) {
+        close(cause, null);
+    }
+
+    private void close(RejectionCause cause, @Nullable String detail) {
+        if (channel.isOpen()) {
+            listener.recordRejection(peer, cause, detail);
+            channel.close();
+        }
     }
 
     @Override
@@ -140,6 +158,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
+        opening.remove(this);
         cancelTimeout();
     }
 

@@ -13,6 +13,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.OpeningConnections;
 import dev.usher.gateway.data.net.ClientHandshakeFailure;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.net.ServerNameReader;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes an accepted TCP connection through the steps before its first relayed byte, each only if the listener has it:
 /// TLS, and the token that the [Authoriser] asks for. Then it starts a [TcpExchange]. *Confined to one event loop.*
-final class TcpConnectionSetup implements TcpPeer.Listener {
+final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.Opening {
     private static final Pattern SERVER_NAME = Pattern.compile("[a-z0-9._:-]{1,255}");
 
     private final ListenerSettings settings;
@@ -107,6 +108,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void startTls() {
+        state.opening.add(this);
         channel.pipeline().addLast(TcpPeer.class.getName(), connection);
         var limit = settings.timeouts().handshake();
         if (certificates != null) {
@@ -227,8 +229,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void accept(AuthenticatedExchange authenticated) {
-        done = true;
-        cancelTimeout();
+        end();
         var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
         var client = new TcpExchange.Client(admitted, connection, addresses, identity, awaitsConnectResponse());
         new TcpExchange(state, exchanges, authoriser, client, authenticated).start();
@@ -255,6 +256,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
 
     @Override
     public void onBroken(Throwable error) {
+        state.opening.remove(this);
         if (awaitsJwtCheck && NetworkErrorDetector.causedByPeer(error)) {
             // A sender that closes without reading its TLS session tickets causes a reset. Its data waits for the
             // check, and keeps the place of its connection in the listener's limits.
@@ -266,6 +268,11 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
         } else {
             reject(state.condition.reportInternalError(error), null);
         }
+    }
+
+    @Override
+    public void cut(RejectionCause cause) {
+        reject(cause, null);
     }
 
     private void reject(RejectionCause cause, @Nullable String detail) {
@@ -289,10 +296,15 @@ final class TcpConnectionSetup implements TcpPeer.Listener {
     }
 
     private void abandon() {
-        done = true;
-        cancelTimeout();
+        end();
         unread.forEach(ByteBuf::release);
         unread.clear();
+    }
+
+    private void end() {
+        done = true;
+        cancelTimeout();
+        state.opening.remove(this);
     }
 
     private void afterHeaderTimeout(Runnable task) {

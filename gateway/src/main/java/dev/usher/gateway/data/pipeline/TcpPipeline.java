@@ -92,7 +92,7 @@ public final class TcpPipeline {
         boolean clientSpeaksAtOnce = settings.tls() != null || settings.tcp().passesTlsThrough();
         Consumer<ProxyHeader.Forwarded> next =
                 addresses -> newSetup(listener, channel, addresses).startProxied();
-        new ProxyHeaderHandler(admission, listener, channel, next)
+        new ProxyHeaderHandler(admission, listener, loops.stateOf(channel.eventLoop()), channel, next)
                 .start(clientSpeaksAtOnce ? timeouts.header() : timeouts.idle());
     }
 

@@ -108,7 +108,8 @@ final class ListenerRecorder {
                 spoolBytes,
                 tally.obstacle,
                 suspectOf(counted),
-                Set.copyOf(tally.slowed));
+                Set.copyOf(tally.slowed),
+                tally.firstRequests());
     }
 
     /// Suspects are given up some steps after they were seen. That step names them again, for as long as it is shown.

@@ -281,9 +281,15 @@ public final class DataPlane {
         return loops.collect(state -> state.http.clients.connections(), Integer::sum);
     }
 
-    /// Number of HTTP connections that have not sent a request yet.
+    /// Number of HTTP connections that have not sent a request yet, and of TCP connections that are not authorised yet.
     public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
-        return loops.collect(state -> state.http.clients.connectionsAwaitingFirstRequest(), Integer::sum);
+        return loops.collect(
+                state -> state.opening.size() + state.http.clients.connectionsAwaitingFirstRequest(), Integer::sum);
+    }
+
+    /// Cuts the connections that no relay has yet, and returns how many.
+    public CompletableFuture<Integer> cutOpeningConnections() {
+        return loops.collect(state -> state.opening.cutAll(RejectionCause.SHUTTING_DOWN), Integer::sum);
     }
 
     /// Cuts all exchanges in flight.

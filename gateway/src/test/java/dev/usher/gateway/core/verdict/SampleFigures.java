@@ -35,7 +35,8 @@ public final class SampleFigures {
     public SampleFigures delivers(int count, int times) {
         steps.addAll(Collections.nCopies(
                 times,
-                new ListenerFigures.Step(2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of())));
+                new ListenerFigures.Step(
+                        2, flow(count, count, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of(), 0)));
         return this;
     }
 
@@ -58,7 +59,8 @@ public final class SampleFigures {
                         0,
                         null,
                         null,
-                        Set.of())));
+                        Set.of(),
+                        0)));
         return this;
     }
 
@@ -67,30 +69,30 @@ public final class SampleFigures {
         var troubles = Map.of(
                 new Trouble(false, code, TrafficUnit.CONNECTIONS, null),
                 new Trouble.Occurrences(1, 0, IpAddress.v4(address)));
-        steps.add(new ListenerFigures.Step(2, flow(40, 40, 0), troubles, Map.of(), 0, 0, 0, null, null, Set.of()));
+        steps.add(new ListenerFigures.Step(2, flow(40, 40, 0), troubles, Map.of(), 0, 0, 0, null, null, Set.of(), 0));
         return this;
     }
 
     public SampleFigures slows(IpAddress sender) {
-        steps.add(
-                new ListenerFigures.Step(2, flow(40, 40, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of(sender)));
+        steps.add(new ListenerFigures.Step(
+                2, flow(40, 40, 0), Map.of(), Map.of(), 0, 0, 0, null, null, Set.of(sender), 0));
         return this;
     }
 
     public SampleFigures holds(long messages, double fill) {
         steps.add(new ListenerFigures.Step(
-                2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, 0, null, null, Set.of()));
+                2, flow(40, 0, 0), Map.of(), Map.of(CLUSTER, fill), messages, 0, 0, null, null, Set.of(), 0));
         return this;
     }
 
     SampleFigures suspects(SuspectMessages suspect) {
-        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, 0, null, suspect, Set.of()));
+        steps.add(new ListenerFigures.Step(2, flow(0, 0, 0), Map.of(), Map.of(), 0, 0, 0, null, suspect, Set.of(), 0));
         return this;
     }
 
     public SampleFigures spools(SpoolBacklog.State state, long bytes, int delivered) {
         steps.add(new ListenerFigures.Step(
-                2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of()));
+                2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of(), 0));
         var fault = state == SpoolBacklog.State.FAULTY ? "read-only" : null;
         spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, fault);
         return this;

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import java.util.function.Consumer;
 
 /// A client's connection, as its event loop sees it. *Confined to one event loop.*
@@ -20,5 +21,7 @@ public interface ClientConnection {
     boolean awaitsFirstRequest();
 
     /// Closes the connection if it has no exchange. If it has, the last response tells the client to close it.
-    void closeWhenIdle();
+    ///
+    /// @param cause is recorded if the close may cost the client its first request
+    void closeWhenIdle(RejectionCause cause);
 }

@@ -20,7 +20,6 @@ public final class ClientConnections {
 
     private final HttpEventLoopState loop;
     private final ArrayList<Registration> connections = new ArrayList<>();
-    private int awaitingProxyHeader;
     private long pendingBytes;
     private long reportedPendingBytes;
 
@@ -57,16 +56,12 @@ public final class ClientConnections {
         return difference;
     }
 
-    public void closeIdle() {
-        closeIdle(_ -> true);
-    }
-
-    /// The same for the connections that pass `filter`.
-    public void closeIdle(Predicate<AcceptedConnection> filter) {
+    /// Closes the connections that pass `filter` as soon as they have no exchange.
+    public void closeIdle(Predicate<AcceptedConnection> filter, RejectionCause cause) {
         connections.stream()
                 .filter(registration -> filter.test(registration.accepted))
                 .toList()
-                .forEach(registration -> registration.connection.closeWhenIdle());
+                .forEach(registration -> registration.connection.closeWhenIdle(cause));
     }
 
     /// The exchanges in flight.
@@ -119,16 +114,10 @@ public final class ClientConnections {
         return connections.size();
     }
 
-    /// Counts connections that have no HTTP handler yet, so that a shutdown waits for their first request too.
-    public void addAwaitingProxyHeader(int change) {
-        awaitingProxyHeader += change;
-    }
-
     public int connectionsAwaitingFirstRequest() {
-        return awaitingProxyHeader
-                + (int) connections.stream()
-                        .filter(registration -> registration.connection.awaitsFirstRequest())
-                        .count();
+        return (int) connections.stream()
+                .filter(registration -> registration.connection.awaitsFirstRequest())
+                .count();
     }
 
     /// The place of a connection in the list.

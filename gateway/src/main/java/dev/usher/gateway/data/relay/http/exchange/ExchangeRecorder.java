@@ -37,6 +37,13 @@ public interface ExchangeRecorder {
     /// Called when the gateway closed a connection outside a request.
     void onEnded(RejectionCause cause);
 
+    /// Counts a connection that has brought the head of its first request.
+    default void onFirstRequest() {}
+
+    /// Called when the gateway closes a connection on which no request has begun in time. Not for HTTP/2, whose GOAWAY
+    /// lets the client repeat its requests, and whose clients connect long before they have any.
+    default void onFirstRequestOverdue() {}
+
     /// Counts a closed connection.
     void onDisconnected();
 

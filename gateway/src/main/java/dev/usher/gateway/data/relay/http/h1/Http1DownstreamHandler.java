@@ -185,8 +185,11 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     @Override
-    public void closeWhenIdle() {
+    public void closeWhenIdle(RejectionCause cause) {
         if (state == DownstreamState.HEAD && input.isEmpty()) {
+            if (!input.hadRequest()) {
+                context.recordClose(cause);
+            }
             linger();
         }
     }
@@ -219,7 +222,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
                     return;
                 }
                 if (!input.hadRequest()) {
-                    context.recordClose(RejectionCause.IDLE_TIMEOUT);
+                    context.stages().recorder().onFirstRequestOverdue();
                 }
                 close();
             }

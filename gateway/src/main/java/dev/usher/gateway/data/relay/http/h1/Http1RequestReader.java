@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.http.h1;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
+import dev.usher.gateway.data.relay.http.exchange.ExchangeRecorder;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.h2.Http2DownstreamHandler;
 import dev.usher.gateway.data.relay.http.message.HttpHeadParser;
@@ -24,6 +25,7 @@ final class Http1RequestReader {
 
     private final Http1DownstreamHandler connection;
     private final HttpEventLoopState loop;
+    private final ExchangeRecorder recorder;
     private final int headBytesMax;
     private final IncrementalHeadParser headParser = new IncrementalHeadParser();
     private final PendingInput pending = new PendingInput();
@@ -37,6 +39,7 @@ final class Http1RequestReader {
     Http1RequestReader(Http1DownstreamHandler connection, ClientConnectionContext context) {
         this.connection = connection;
         this.loop = context.loop();
+        this.recorder = context.stages().recorder();
         this.headBytesMax = context.settings().limits().headerBytes();
         this.share = loop.unfinishedInput.new Share();
     }
@@ -131,7 +134,10 @@ final class Http1RequestReader {
             return false;
         }
         in.skipBytes(length);
-        hadRequest = true;
+        if (!hadRequest) {
+            hadRequest = true;
+            recorder.onFirstRequest();
+        }
         connection.stream().startExchange(in, headStartedNanos);
         return true;
     }

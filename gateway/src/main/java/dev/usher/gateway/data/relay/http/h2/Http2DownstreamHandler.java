@@ -178,6 +178,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             countControlFrames(cost);
             return;
         }
+        if (lastPeerStream == 0) {
+            context.stages().recorder().onFirstRequest();
+        }
         lastPeerStream = streamId;
         controlFrames.giveBack(LATE_FRAMES);
         if (startStream(streamId, result, endStream)) {
@@ -380,10 +383,14 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         return lastPeerStream == 0 && !closing();
     }
 
+    @Override
+    public void closeWhenIdle(RejectionCause cause) {
+        goAway();
+    }
+
     /// Closes the connection in two steps, so that no request is lost: first the client learns that it should open no
     /// more streams; when it knows that, those it has opened meanwhile are the last ones.
-    @Override
-    public void closeWhenIdle() {
+    private void goAway() {
         if (!closing() && goAwayNanos == 0) {
             wake();
             goAwayNanos = loop.ticker.nanos();
@@ -424,7 +431,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         }
         var accepted = context.stages().connection();
         if (accepted.isOutdated() || accepted.movesToSuccessor()) {
-            closeWhenIdle();
+            goAway();
         }
         if (goAwayNanos != 0 && now - goAwayNanos >= GOAWAY_NANOS) {
             sendLastGoAway();

@@ -347,7 +347,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         }
 
         @Override
-        public void closeWhenIdle() {
+        public void closeWhenIdle(RejectionCause cause) {
             // It ends with its exchange.
         }
     }
