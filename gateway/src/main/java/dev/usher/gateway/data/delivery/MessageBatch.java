@@ -28,6 +28,9 @@ final class MessageBatch {
 
     final long arrivalNanos;
 
+    /// Its arrival since the epoch, which [SpoolTimes] may raise when it first leaves its queue.
+    long arrivalMillis;
+
     /// Since when it has been neither with a Director nor on disk.
     long waitingNanos;
 
@@ -75,12 +78,13 @@ final class MessageBatch {
     /// @param noteIndex where the [BatchOrigins] have noted its source
     record Frame(MessageBatch batch, int start, int end, int noteIndex, MessageShape shape) {}
 
-    MessageBatch(ByteBuf bytes, boolean countsOctets, boolean sentBefore, long arrivalNanos) {
+    MessageBatch(ByteBuf bytes, boolean countsOctets, boolean sentBefore, long arrivalNanos, long arrivalMillis) {
         this.bytes = bytes;
         this.countsOctets = countsOctets;
         this.sentBefore = sentBefore;
         this.reached = sentBefore;
         this.arrivalNanos = arrivalNanos;
+        this.arrivalMillis = arrivalMillis;
         this.waitingNanos = arrivalNanos;
         this.notesStart = bytes.capacity();
     }
@@ -176,7 +180,11 @@ final class MessageBatch {
                 .sum();
         var first = frames.getFirst().batch;
         var batch = new MessageBatch(
-                allocator.directBuffer(capacity, capacity), first.countsOctets, true, first.arrivalNanos);
+                allocator.directBuffer(capacity, capacity),
+                first.countsOctets,
+                true,
+                first.arrivalNanos,
+                first.arrivalMillis);
         for (var frame : frames) {
             batch.notesStart -= noteBytes;
             batch.bytes

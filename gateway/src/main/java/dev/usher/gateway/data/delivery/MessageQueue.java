@@ -9,7 +9,6 @@ import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +32,7 @@ public final class MessageQueue {
     private final @Nullable IpAddress source;
     private final Batches waiting = new Batches();
     private final Batches unconfirmed = new Batches();
+    private final SpoolTimes times = new SpoolTimes();
 
     long appendedWithoutPriority;
 
@@ -161,12 +161,14 @@ public final class MessageQueue {
                     callbacks.allocator().directBuffer(capacity, capacity),
                     countsOctets,
                     sentBefore,
-                    callbacks.nowNanos());
+                    callbacks.nowNanos(),
+                    callbacks.epochMillis());
             if (replayedStamp != 0) {
                 batch.stamp = replayedStamp;
             } else if (stamps != null) {
                 batch.messagesMax = Math.min(capacity, ArrivalStamps.RANGE);
-                batch.stamp = stamps.ofLive(callbacks.epochMillis(), batch.messagesMax);
+                batch.stamp = stamps.ofLive(batch.arrivalMillis, batch.messagesMax);
+                batch.arrivalMillis = batch.stamp / ArrivalStamps.MILLISECOND;
             }
             waiting.addLast(batch);
             newBytes += batch.size();
@@ -208,13 +210,15 @@ public final class MessageQueue {
     void spoolFirst(BiConsumer<SpoolBatch, Runnable> queue) {
         var batch = removeWaiting();
         callbacks.addBufferedBytes(-batch.size());
-        long arrivalMillis = stamps != null
-                ? batch.stamp / ArrivalStamps.MILLISECOND
-                : callbacks.epochMillis() - TimeUnit.NANOSECONDS.toMillis(callbacks.nowNanos() - batch.arrivalNanos);
-
+        times.onSpooled(batch, unconfirmed.size > 0);
         origins.spool(
                 new BatchOrigins.Spilled(
-                        batch.bytes, batch.notesStart, batch.messages, batch.kind(), batch.reached, arrivalMillis),
+                        batch.bytes,
+                        batch.notesStart,
+                        batch.messages,
+                        batch.kind(),
+                        batch.reached,
+                        batch.arrivalMillis),
                 queue);
     }
 
@@ -284,6 +288,7 @@ public final class MessageQueue {
     /// @param othersTaken whether its Director has confirmed messages since a connection last broke
     void onWritten(DirectorRuntimeState director, boolean othersTaken) {
         var batch = removeWaiting();
+        times.onWritten(batch, unconfirmed.size > 0);
         batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
         batch.written = true;

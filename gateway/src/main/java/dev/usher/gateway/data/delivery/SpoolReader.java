@@ -39,6 +39,9 @@ public final class SpoolReader {
     private boolean stopped;
     private int rewinds;
 
+    /// The queue's [SpoolQueue#liftedBarriers] when the last read began.
+    private long liftedBarriers;
+
     /// @param routes returns null while an origin has no route
     public SpoolReader(
             SpoolQueue queue,
@@ -91,10 +94,11 @@ public final class SpoolReader {
     ///
     /// @param chunksMax how many may be in memory
     boolean read(int chunksMax) {
-        if (reading || exhausted || stopped || chunkEnds.size() >= chunksMax || isBlocked()) {
+        if (reading || isAtEnd() || chunkEnds.size() >= chunksMax || isBlocked()) {
             return reading;
         }
         reading = true;
+        liftedBarriers = queue.liftedBarriers();
         boolean consume = head != null;
         int rewindsBefore = rewinds;
         queue.read(
@@ -121,6 +125,12 @@ public final class SpoolReader {
             chunkEnds.add(removed + batches.size());
             forgetEmptyChunks();
         }
+    }
+
+    /// Whether it has nothing more to read. A read that began before a barrier was lifted does not show that, as the
+    /// messages for which the barrier stood may have been appended since.
+    boolean isAtEnd() {
+        return stopped || exhausted && liftedBarriers == queue.liftedBarriers();
     }
 
     /// Allows a read after one that found nothing, if the queue has messages.

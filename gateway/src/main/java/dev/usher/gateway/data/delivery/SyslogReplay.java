@@ -44,9 +44,6 @@ public final class SyslogReplay extends Replay {
 
     private static final int HELD_MAX = 8;
 
-    /// Times of arrival are exact to within this.
-    private static final int ROUNDING_MILLIS = 2;
-
     private final Environment environment;
     private final SyslogSettings settings;
     private final boolean mayShareConnections;
@@ -97,14 +94,14 @@ public final class SyslogReplay extends Replay {
     /// The senders of one source, in their order, and those of them that may get more messages.
     ///
     /// @param firstMillis when the batch arrived that the spool had first. If that batch was sent before, the
-    ///     least value: times alone are too unsteady to show that another batch belongs before it.
+    ///     least value: after a rewind all count as sent, and times of different backlogs need not be in order.
     private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
 
-        /// @param exactTimes as with OTLP, where a batch that a Director has refused does not count as sent
-        boolean isOvertaken(SpoolBatch batch, boolean exactTimes) {
-            return exactTimes
-                    ? batch.arrivalMillis() < firstMillis
-                    : batch.sentBefore() && batch.arrivalMillis() + ROUNDING_MILLIS < firstMillis;
+        /// [SpoolTimes] makes an overtaken batch older than those that have passed it.
+        ///
+        /// @param exports with OTLP, a batch that a Director has refused does not count as sent
+        boolean isOvertaken(SpoolBatch batch, boolean exports) {
+            return (exports || batch.sentBefore()) && batch.arrivalMillis() < firstMillis;
         }
 
         void add(Sender sender) {
@@ -212,6 +209,7 @@ public final class SyslogReplay extends Replay {
     @Override
     boolean send() {
         boolean blocked = reader.isBlocked();
+        boolean full = !hasRoom();
         long alone = senders.stream()
                 .filter(sender -> sender.backlog.reader() != null && sender.backlog.isAlone())
                 .count();
@@ -222,8 +220,9 @@ public final class SyslogReplay extends Replay {
                 boolean connects = first && backlog.reader() == null && backlog.isAlone();
                 boolean inTurn = first
                         && !blocked
-                        && (sender.inTurn || !reader.isReading())
+                        // The barrier is checked first, as another event loop may lift it at any time.
                         && !reader.queue.hasBarrier(sender.source.address)
+                        && (sender.inTurn || !reader.isReading() && (full || reader.isAtEnd()))
                         && (!connects || alone++ < CONNECTIONS_MAX);
                 sender.update(inTurn, resting || alone >= CONNECTIONS_MAX, !sender.equals(line.senders.getLast()));
                 first &= backlog.letsOthersPass();

@@ -116,7 +116,7 @@ class LogRequestBodyTest {
             bytes.writeCharSequence(counted ? message.size() + " " : "", UTF_8);
             bytes.writeBytes(message.toByteArray()).writeCharSequence(counted ? "" : "\n", UTF_8);
         }
-        var batch = new MessageBatch(bytes, counted, false, 0);
+        var batch = new MessageBatch(bytes, counted, false, 0, 0);
         batch.messages = messages.size();
         batch.stamp = STAMP;
         var body = new LogRequestBody("syslog", _ -> "name");

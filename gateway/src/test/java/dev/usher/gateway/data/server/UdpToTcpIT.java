@@ -351,6 +351,25 @@ class UdpToTcpIT {
     }
 
     @Test
+    void aBurstKeepsItsOrderWhenItsFirstMessagesAreSpooledLast() {
+        var messages = numbered("x".repeat(8000), 10);
+        try (var gateway = options(manual.port(), TO_TCP + SPOOL + ", messages: {resend_window: 64KiB}")
+                .director("b", b.port())
+                .start()) {
+            gateway.setHealth("b", DirectorHealth.DOWN);
+            send(gateway, messages);
+            await("the spool is used", () -> gateway.ledger().spooled() > 0);
+
+            manual.kill();
+            await("all are spooled", () -> gateway.ledger().spooled() == 10);
+            gateway.setHealth("b", DirectorHealth.UP);
+
+            awaitConfirmed(gateway, 10);
+            assertThat(b.lines()).map(messages::indexOf).hasSize(10).isSorted();
+        }
+    }
+
+    @Test
     void aStopWaitsForTheConfirmation() throws IOException {
         try (var gateway = options(manual.port(), TO_TCP).start()) {
             send(gateway, List.of("last"));

@@ -45,6 +45,7 @@ public final class SpoolQueue {
     /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
     private final AtomicIntegerArray barriers = new AtomicIntegerArray(SOURCE_BUCKETS);
 
+    private final AtomicLong liftedBarriers = new AtomicLong();
     private final AtomicLong appended = new AtomicLong();
     private final AtomicLong rewindsRequested = new AtomicLong();
 
@@ -170,6 +171,11 @@ public final class SpoolQueue {
         return barriers.get(bucket(source)) > 0;
     }
 
+    /// How many barriers were lifted. Each is counted before [#hasBarrier] shows its end.
+    public long liftedBarriers() {
+        return liftedBarriers.get();
+    }
+
     /// Keeps the replay of some sources waiting, until it is lifted. *Confined to one event loop.*
     public final class Barrier {
         private final BitSet buckets = new BitSet();
@@ -182,6 +188,7 @@ public final class SpoolQueue {
         }
 
         public void lift() {
+            liftedBarriers.incrementAndGet();
             buckets.stream().forEach(barriers::decrementAndGet);
             buckets.clear();
         }

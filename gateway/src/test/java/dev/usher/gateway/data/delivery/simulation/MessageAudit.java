@@ -15,6 +15,9 @@ final class MessageAudit {
     /// The exceptions that this schedule has needed.
     final Set<GuaranteeException> needed = EnumSet.noneOf(GuaranteeException.class);
 
+    /// The messages in the order in which they were sent, with their repeats.
+    final List<Message> sent = new ArrayList<>();
+
     private final SimulatedSetup setup;
     private final Trace trace;
     private final List<Message> messages = new ArrayList<>();
@@ -110,6 +113,7 @@ final class MessageAudit {
 
     void onSent(Message message) {
         trace.note("sent", message);
+        sent.add(message);
         if (message.sends++ > 0) {
             message.lastResend = ++resends;
             require(mayResend && !message.settled, "sent again without a reason", message);

@@ -16,7 +16,6 @@ import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -84,7 +83,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
 
     @Override
     public final void execute(Runnable task) {
-        process.timers.after(Duration.ofNanos(1000), task);
+        process.timers.after(world.taskDelay, task);
     }
 
     @Override

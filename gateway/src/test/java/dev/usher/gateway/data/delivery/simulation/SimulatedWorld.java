@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.spool.SimulatedDisk;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class SimulatedWorld {
     boolean exports;
     /// How long a TCP segment travels.
     int latencyMillis = 1;
+
+    /// How long a task, such as the result of a read of the spool, waits for the event loop.
+    Duration taskDelay = Duration.ofNanos(1000);
 
     int handshakeMillis = 1;
     int statusOfInvalid = 400;
