@@ -98,6 +98,10 @@ public record ListenerFigures(
         return !trouble.lost() && unit == TrafficUnit.MESSAGES && trouble.unit() == TrafficUnit.REQUESTS;
     }
 
+    long firstRequests() {
+        return steps.stream().mapToLong(Step::firstRequests).sum();
+    }
+
     Optional<SuspectMessages> lastSuspect() {
         return steps.reversed().stream()
                 .flatMap(step -> Stream.ofNullable(step.suspect()))

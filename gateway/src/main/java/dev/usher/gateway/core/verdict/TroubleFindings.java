@@ -52,7 +52,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                                 < ABANDONED_SHARE_MIN * minute.in().count()) {
             return false;
         }
-        if (trouble.code().equals(Trouble.NO_REQUEST) && !meetsMostNewConnections(trouble)) {
+        if (isHarmlessTimeout(trouble)) {
             return false;
         }
         return concernsSenders(trouble)
@@ -62,14 +62,19 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 || stepsWith(trouble).getCount() >= (trouble.lost() ? SCAN_STEPS : TroubleCourse.PERSISTENT_STEPS);
     }
 
-    /// Healthy Agents open spare connections, and scanners silent ones. Strangers therefore count only if one returns.
-    private boolean meetsMostNewConnections(Trouble trouble) {
+    /// Scanners open silent connections, and healthy Agents open spare ones.
+    private boolean isHarmlessTimeout(Trouble trouble) {
+        return switch (trouble.code()) {
+            case Trouble.SLOW_HANDSHAKE -> withoutScans(trouble) == 0;
+            case Trouble.NO_REQUEST -> withoutScans(trouble) <= Math.max(listener.firstRequests(), SPARE_CONNECTIONS);
+            default -> false;
+        };
+    }
+
+    /// How often it occurred. Strangers count only if one of them returns.
+    private long withoutScans(Trouble trouble) {
         var minute = inMinute(trouble);
-        long closed = course(trouble).mostStepsOfOneSender() > SCAN_STEPS ? minute.all() : minute.known();
-        long used = listener.steps().stream()
-                .mapToLong(ListenerFigures.Step::firstRequests)
-                .sum();
-        return closed > Math.max(used, SPARE_CONNECTIONS);
+        return course(trouble).mostStepsOfOneSender() > SCAN_STEPS ? minute.all() : minute.known();
     }
 
     /// False if scanners may be behind it; it is then a note at most, unless it is steady.

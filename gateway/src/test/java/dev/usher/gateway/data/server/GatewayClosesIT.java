@@ -12,6 +12,8 @@ import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,6 +149,18 @@ class GatewayClosesIT {
     }
 
     @Test
+    void aScanOfATlsPortIsNoFinding() throws IOException {
+        try (var gateway = start("http, timeouts: {handshake: 50ms}, " + authority.listenerTls(folder))) {
+            for (int i = 0; i < 5; i++) {
+                try (var scanner = RawClient.connectFrom("127.0.0." + (2 + i % 3), gateway.port())) {
+                    assertThat(scanner.ended()).isTrue();
+                }
+                assertThat(measure(gateway)).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void spareConnectionsBesideUsedOnesAreNoFinding() throws IOException {
         try (var gateway = start("http")) {
             post(gateway, 2);
@@ -161,19 +175,24 @@ class GatewayClosesIT {
         }
     }
 
-    @Test
-    void aGrpcChannelWithoutCallsIsNoFinding() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnusedHttp2ConnectionCountsUnlessItHasAcknowledgedTheSettings(boolean acknowledges) throws IOException {
         try (var gateway = start("http")) {
             post(gateway, 1);
 
             for (int i = 0; i < 3; i++) {
                 try (var channel = RawHttp2Connection.connect(gateway.port())) {
-                    channel.nextFrame();
+                    if (acknowledges) {
+                        channel.frame(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0, new byte[0]);
+                    }
+                    channel.frame(Http2FrameTypes.PING, 0, 0, new byte[8]).awaitFrame(Http2FrameTypes.PING);
                     gateway.passSilence(Duration.ofMinutes(1));
                     assertThat(channel.endsWithError(0)).isTrue();
                 }
-                assertThat(measure(gateway)).isEmpty();
             }
+
+            assertThat(measure(gateway)).hasSize(acknowledges ? 0 : 1);
         }
     }
 

@@ -40,8 +40,7 @@ public interface ExchangeRecorder {
     /// Counts a connection that has brought the head of its first request.
     default void onFirstRequest() {}
 
-    /// Called when the gateway closes a connection on which no request has begun in time. Not for HTTP/2, whose GOAWAY
-    /// lets the client repeat its requests, and whose clients connect long before they have any.
+    /// Called when the gateway closes a connection on which no request has begun in time.
     default void onFirstRequestOverdue() {}
 
     /// Counts a closed connection.

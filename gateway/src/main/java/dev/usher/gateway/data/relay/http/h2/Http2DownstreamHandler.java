@@ -61,7 +61,6 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private static final long GOAWAY_PING = 0x7573686572L;
 
     private static final long GOAWAY_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int REMEMBERED_RESETS = STREAMS_MAX;
 
     private final ClientConnectionContext context;
     private final DownstreamTimeout timeout;
@@ -77,10 +76,8 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     /// Requests that count against the limits for connections; adjusted when there are more, and a few times a second.
     private int countedRequests = 1;
 
-    /// Streams that were reset by us last; frames on them may still be on their way.
-    private int[] resetStreams = {};
-
-    private int resets;
+    private final RecentResets resets = new RecentResets(STREAMS_MAX);
+    private boolean settingsAcknowledged;
 
     /// When the first GOAWAY was sent; 0 if none was.
     private long goAwayNanos;
@@ -198,7 +195,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         if (streamId > lastPeerStream) {
             return !lastGoAwaySent;
         }
-        if (!wasReset(streamId)) {
+        if (!resets.contains(streamId)) {
             throw connectionError(Http2Error.STREAM_CLOSED, "HEADERS on a closed stream");
         }
         return false;
@@ -208,7 +205,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     private boolean startStream(int streamId, int parseResult, boolean endStream) {
         if (streams.size() >= STREAMS_MAX) {
             writer().writeReset(streamId, Http2Error.REFUSED_STREAM);
-            remember(streamId);
+            resets.add(streamId);
             return false;
         }
         var stream = new Http2ClientStream(streamId, this, context, loop.clock.nanos());
@@ -254,7 +251,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     void onUnexpectedData(int streamId) throws Http2Exception {
         checkNotIdle(streamId);
-        if (streamId <= lastPeerStream && !wasReset(streamId)) {
+        if (streamId <= lastPeerStream && !resets.contains(streamId)) {
             throw Http2Exception.streamError(streamId, Http2Error.STREAM_CLOSED, "DATA on a closed stream");
         }
     }
@@ -271,25 +268,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     void reset(Http2Stream stream, Http2Error error) {
         if (!stream.closed()) {
             writer().writeReset(stream.id, error);
-            remember(stream.id);
+            resets.add(stream.id);
             remove(stream);
         }
-    }
-
-    private void remember(int streamId) {
-        if (resetStreams.length == 0) {
-            resetStreams = new int[REMEMBERED_RESETS];
-        }
-        resetStreams[resets++ % REMEMBERED_RESETS] = streamId;
-    }
-
-    private boolean wasReset(int streamId) {
-        for (int reset : resetStreams) {
-            if (reset == streamId) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override
@@ -307,7 +288,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     void onStreamError(int streamId, Http2Error error, String problem) {
         super.onStreamError(streamId, error, problem);
-        remember(streamId);
+        resets.add(streamId);
         if (!earlyResets.tryTake(1)) {
             closeWithError(Http2Error.ENHANCE_YOUR_CALM, "too many streams with errors");
         }
@@ -363,6 +344,12 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     void flushOtherSide(RelayedExchange exchange) {
         exchange.flushToDirector();
+    }
+
+    @Override
+    public void onSettingsEnd(boolean ack) throws Http2Exception {
+        super.onSettingsEnd(ack);
+        settingsAcknowledged |= ack;
     }
 
     @Override
@@ -451,12 +438,23 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
                 >= context.settings().timeouts().header().toNanos();
         if (!closing() && (withinHeaders || streams.isEmpty() && timeout.expired(now, false) != null)) {
             if (lastPeerStream == 0) {
-                context.recordClose(withinHeaders ? RejectionCause.HEADER_TIMEOUT : RejectionCause.IDLE_TIMEOUT);
+                recordTimeoutBeforeFirstRequest(withinHeaders);
             }
             closeWithError(
                     Http2Error.NO_ERROR, withinHeaders ? "headers incomplete for too long" : "idle for too long");
         } else if (streams.isEmpty() && goAwayNanos == 0 && !reader.withinHeaders() && pendingBytes() == 0) {
             Objects.requireNonNull(registration).restUntil(timeout.deadlineNanos());
+        }
+    }
+
+    /// A client that has acknowledged the settings had the time for a request: gRPC connects long before it has one.
+    private void recordTimeoutBeforeFirstRequest(boolean withinHeaders) {
+        if (withinHeaders) {
+            context.recordClose(RejectionCause.HEADER_TIMEOUT);
+        } else if (settingsAcknowledged) {
+            context.recordClose(RejectionCause.IDLE_TIMEOUT);
+        } else {
+            context.stages().recorder().onFirstRequestOverdue();
         }
     }
 
