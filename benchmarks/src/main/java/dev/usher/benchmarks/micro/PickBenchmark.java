@@ -22,7 +22,6 @@ import dev.usher.gateway.data.director.DirectorPicker;
 import dev.usher.gateway.data.director.DirectorQuery.Traffic;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
-import dev.usher.gateway.data.director.RetryBudget;
 import dev.usher.gateway.data.director.ServiceRotation;
 import java.time.Duration;
 import java.util.Comparator;
@@ -145,6 +144,6 @@ public class PickBenchmark {
         var directorStates = new DirectorStateRegistry();
         directors.forEach(director ->
                 directorStates.of(director).updateHealthCheckStatus(new HealthStatus(DirectorHealth.UP, "checked", 0)));
-        return new ClusterBalancingState(cluster, directorStates, new RetryBudget(RetrySettings.DEFAULT, 1, 0), 0);
+        return new ClusterBalancingState(cluster, directorStates);
     }
 }

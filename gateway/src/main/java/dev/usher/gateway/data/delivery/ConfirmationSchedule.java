@@ -16,7 +16,7 @@ final class ConfirmationSchedule {
     private final long intervalNanos;
     private final long originNanos;
 
-    /// @param number counts the schedules of an event loop
+    /// @param number counts the schedules of the gateway
     ConfirmationSchedule(Duration interval, long number, long nowNanos) {
         this.intervalNanos = interval.toNanos();
         this.originNanos = nowNanos - (long) (((number * GOLDEN_RATIO) % 1) * ADVANCE_MAX * intervalNanos);

@@ -33,6 +33,9 @@ public interface DirectorSelector extends CountedRoute {
     /// The weight in force of `endpoint`, to be compared with those of the others; at least 1.
     int share(@Nullable EndpointHealth endpoint);
 
+    /// Where a new `WeightedTurns` among these Directors begins.
+    int nextFirstTurn();
+
     /// All endpoints that may be picked now.
     List<EndpointHealth> selectable();
 

@@ -4,62 +4,137 @@ import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// The exports of one event loop, of which a listener has a few at a time to each Director. A replay has its own, so
-/// that it delays no live message. *Confined to one event loop.*
+/// The exports of the gateway, of which a listener has a few [ExportGroup]s at a time to each Director. A replay has
+/// its own, so that it delays no live message. *Thread-safe:* its monitor guards the lanes and their groups.
 public final class ExportLanes {
     /// With the one that still takes batches, so that a batch which was taken waits for no answer.
-    private static final int EXPORTS_MAX = 4;
+    private static final int GROUPS_MAX = 4;
 
-    /// Only those with an export.
+    /// Only those that are in use.
     private final Map<Key, Lane> lanes = new HashMap<>();
 
     record Key(EndpointHealth endpoint, ListenerCounts listener, boolean replay) {}
 
-    /// @param waiting at most one for each backlog, in the order of their turns
-    private record Lane(List<LogExport> exports, Set<ExportShare> waiting) {}
-
     /// Returns the export that has taken `batch`, or null if `share` will be woken when there is room.
-    @Nullable
-    LogExport join(Key key, ExportShare share, MessageBatch batch) {
-        var lane = lanes.computeIfAbsent(key, _ -> new Lane(new ArrayList<>(), new LinkedHashSet<>()));
-        if (lane.exports.isEmpty() || !lane.exports.getLast().add(share, batch)) {
-            if (lane.exports.size() >= EXPORTS_MAX) {
-                lane.waiting.add(share);
-                return null;
-            }
-            lane.exports.add(new LogExport(key.endpoint, share.callbacks, ended -> onEnded(key, lane, ended)));
-            lane.exports.getLast().add(share, batch);
-        }
-        return lane.exports.getLast();
+    synchronized @Nullable LogExport join(Key key, ExportShare share, MessageBatch batch) {
+        return lanes.computeIfAbsent(key, Lane::new).join(share, batch);
     }
 
-    private void onEnded(Key key, Lane lane, LogExport export) {
-        lane.exports.remove(export);
-        lane.waiting.forEach(ExportShare::wakeLater);
-        lane.waiting.clear();
-        if (lane.exports.isEmpty()) {
-            lanes.remove(key);
-        }
-    }
-
-    void stopWaiting(Key key, ExportShare share) {
+    synchronized void stopWaiting(Key key, ExportShare share) {
         var lane = lanes.get(key);
         if (lane != null) {
-            lane.waiting.remove(share);
+            lane.stopWaiting(share);
         }
     }
 
-    /// For how long all its exports have waited for an answer.
-    long stalledNanos(Key key) {
+    /// For how long all its groups have waited for an answer.
+    synchronized long stalledNanos(Key key, long nowNanos) {
         var lane = lanes.get(key);
         return lane == null
                 ? 0
-                : lane.exports.stream().mapToLong(LogExport::stalledNanos).min().orElse(0);
+                : lane.groups.stream()
+                        .mapToLong(group -> group.stalledNanos(nowNanos))
+                        .min()
+                        .orElse(0);
+    }
+
+    /// Backlogs that find no room get it in turns, event loop by event loop, so that none is always too late.
+    final class Lane {
+        final Object lock = ExportLanes.this;
+        final Key key;
+
+        private final List<ExportGroup> groups = new ArrayList<>();
+
+        /// At most one share for each backlog.
+        private final SequencedMap<Executor, SequencedSet<ExportShare>> waiting = new LinkedHashMap<>();
+
+        /// The share that was woken, until it offers a batch.
+        private @Nullable ExportShare woken;
+
+        private boolean inTurn;
+
+        private Lane(Key key) {
+            this.key = key;
+        }
+
+        private @Nullable LogExport join(ExportShare share, MessageBatch batch) {
+            boolean hasTurn = share.equals(woken);
+            woken = hasTurn ? null : woken;
+            var export = hasTurn || waiting.isEmpty() ? add(share, batch) : null;
+            if (export == null) {
+                waiting.computeIfAbsent(share.eventLoop, _ -> new LinkedHashSet<>())
+                        .add(share);
+            } else {
+                stopWaiting(share);
+            }
+            return export;
+        }
+
+        private @Nullable LogExport add(ExportShare share, MessageBatch batch) {
+            var export = groups.isEmpty() ? null : groups.getLast().add(share, batch);
+            if (export != null || groups.size() >= GROUPS_MAX) {
+                return export;
+            }
+            groups.add(new ExportGroup(this));
+            return groups.getLast().add(share, batch);
+        }
+
+        private void stopWaiting(ExportShare share) {
+            var shares = waiting.get(share.eventLoop);
+            if (shares != null && shares.remove(share) && shares.isEmpty()) {
+                waiting.remove(share.eventLoop);
+            }
+        }
+
+        private boolean hasRoom() {
+            return groups.size() < GROUPS_MAX || groups.getLast().takesBatches();
+        }
+
+        void onEnded(ExportGroup group) {
+            groups.remove(group);
+            advance();
+        }
+
+        /// A group that is due starts only when it is full, or has taken the batches of all that waited.
+        void advance() {
+            if (inTurn) {
+                return;
+            }
+            if (!waiting.isEmpty() && hasRoom()) {
+                var share = waiting.firstEntry().getValue().getFirst();
+                woken = share;
+                inTurn = true;
+                share.wakeLater();
+                share.eventLoop.execute(() -> endTurn(share));
+            } else if (groups.isEmpty()) {
+                lanes.remove(key, this);
+            } else {
+                groups.getLast().startIfDue();
+            }
+        }
+
+        private void endTurn(ExportShare share) {
+            synchronized (lock) {
+                if (woken != null) {
+                    stopWaiting(share);
+                }
+                woken = null;
+                inTurn = false;
+                var others = waiting.get(share.eventLoop);
+                if (others != null && !hasRoom()) {
+                    waiting.putLast(share.eventLoop, others);
+                }
+                advance();
+            }
+        }
     }
 }

@@ -91,6 +91,16 @@ final class ExportSearch {
         witnessed = true;
     }
 
+    /// For a part of a [MergedRequest], which goes alone next.
+    void onRejectedWithOthers(ExportPart part, long nanos) {
+        firstRejectionNanos = rejections++ == 0 ? nanos : firstRejectionNanos;
+        var suspicion = part.suspicion();
+        if (suspicion != null) {
+            suspicion.onRejected(endpoint, nanos);
+        }
+        parts.addFirst(part);
+    }
+
     void onRejected(ExportPart part, long nowNanos) {
         firstRejectionNanos = rejections++ == 0 ? nowNanos : firstRejectionNanos;
         var suspicion = part.suspicion();

@@ -4,16 +4,18 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// The batches of one backlog in one [LogExport]. A backlog has one share at a time, which keeps its order. *Confined
-/// to one event loop.*
+/// to one event loop,* but for [#wakeLater].
 final class ExportShare implements Transfer {
     /// An answer that takes less is no stall.
     private static final long PROMPT_NANOS = Duration.ofSeconds(1).toNanos();
 
     final MessageQueue queue;
     final QueueCallbacks callbacks;
+    final Executor eventLoop;
 
     /// How many of its batches are neither accepted nor given up.
     int openBatches;
@@ -31,6 +33,7 @@ final class ExportShare implements Transfer {
             EndpointHealth endpoint, MessageQueue queue, ExportLanes lanes, QueueCallbacks callbacks, Runnable wake) {
         this.queue = queue;
         this.callbacks = callbacks;
+        this.eventLoop = callbacks.eventLoop();
         this.wake = wake;
         this.key = new ExportLanes.Key(endpoint, queue.accounting.listener(), queue.accounting.replays());
         this.lanes = lanes;
@@ -59,7 +62,7 @@ final class ExportShare implements Transfer {
             export = lanes.join(key, this, batch);
             return export != null;
         }
-        return export.add(this, batch);
+        return isOpen() && export.group.add(this, batch) != null;
     }
 
     @Override
@@ -93,7 +96,7 @@ final class ExportShare implements Transfer {
 
     @Override
     public long stalledNanos() {
-        long nanos = export == null ? lanes.stalledNanos(key) : export.stalledNanos();
+        long nanos = export == null ? lanes.stalledNanos(key, callbacks.nowNanos()) : export.stalledNanos();
         return nanos < PROMPT_NANOS ? 0 : nanos;
     }
 
@@ -126,7 +129,7 @@ final class ExportShare implements Transfer {
     }
 
     void wakeLater() {
-        callbacks.eventLoop().execute(() -> {
+        eventLoop.execute(() -> {
             if (!left) {
                 wake.run();
             }

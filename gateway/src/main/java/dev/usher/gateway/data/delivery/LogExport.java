@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Gathers the batches of some backlogs, sends them to one Director by OTLP, and acts on the answer. As a rule that is
-/// one request; after a rejection an [ExportSearch] follows, one request at a time.
+/// Sends the batches that one event loop has in an [ExportGroup] to one Director by OTLP, and acts on the answer. As a
+/// rule the group makes one request; after a rejection an [ExportSearch] follows, one request at a time.
 ///
 /// Batches stay in their queues, and leave them here when they are accepted or given up. Whatever is left at the end
 /// waits again in its backlog. *Confined to one event loop.*
@@ -25,27 +25,23 @@ final class LogExport {
     /// How long a message waits for others.
     private static final long LINGER_NANOS = Duration.ofMillis(100).toNanos();
 
-    /// So much waits no longer.
-    private static final int WORTHWHILE_BYTES = 512 << 10;
-
-    /// Loki repeats the resource in each record, and answers 503 when that makes more than 4 MiB.
-    private static final int MESSAGES_MAX = 6000;
-
     private static final long PAUSE_MILLIS = 1000;
     private static final long PAUSE_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
+
+    final ExportGroup group;
 
     private final EndpointHealth endpoint;
     private final ExportStanding standing;
     private final QueueCallbacks callbacks;
     private final DirectorSelector directors;
-    private final Consumer<LogExport> onEnded;
     private final ExportSearch search;
 
     /// The open ones, with the batches that they have brought.
     private final Map<ExportShare, List<ExportPart.Item>> shares = new LinkedHashMap<>();
 
-    private int gatheredBytes;
-    private int gatheredMessages;
+    /// The request of the group, until this export sends one of its own; null if it is alone.
+    private @Nullable MergedRequest merged;
+
     private long dueNanos;
     private Timers.@Nullable ScheduledTask timer;
     private boolean started;
@@ -62,32 +58,20 @@ final class LogExport {
             @Nullable IpAddress onlySource,
             boolean witnessed) {}
 
-    LogExport(EndpointHealth endpoint, QueueCallbacks callbacks, Consumer<LogExport> onEnded) {
+    LogExport(EndpointHealth endpoint, QueueCallbacks callbacks, ExportGroup group) {
         this.endpoint = endpoint;
         this.standing = endpoint.exports;
         this.callbacks = callbacks;
         this.directors = callbacks.directors().copy();
-        this.onEnded = onEnded;
+        this.group = group;
         this.search = new ExportSearch(endpoint);
     }
 
-    /// Returns false if it takes no more. It always takes a first batch.
-    boolean add(ExportShare share, MessageBatch batch) {
-        int bytes = batch.bytes.readableBytes() + batch.messages * LogRecords.OVERHEAD_BYTES;
-        if (started || gatheredBytes > 0 && isTooLarge(gatheredBytes + bytes, gatheredMessages + batch.messages)) {
-            startSoon();
-            return false;
-        }
+    /// @param lingers whether the batch waits for others
+    void add(ExportShare share, MessageBatch batch, boolean lingers) {
         shares.computeIfAbsent(share, _ -> new ArrayList<>()).add(new ExportPart.Item(share, batch));
         share.openBatches++;
-        gatheredBytes += bytes;
-        gatheredMessages += batch.messages;
-        startAt(batch.arrivalNanos + (gatheredBytes < WORTHWHILE_BYTES ? LINGER_NANOS : 0));
-        return true;
-    }
-
-    private boolean isTooLarge(int bytes, int messages) {
-        return bytes > standing.bytesMax(callbacks.nowNanos()) || messages > MESSAGES_MAX;
+        startAt(batch.arrivalNanos + (lingers ? LINGER_NANOS : 0));
     }
 
     void startSoon() {
@@ -102,18 +86,22 @@ final class LogExport {
             timer.cancel();
         }
         dueNanos = nanos;
-        timer = callbacks
-                .timers()
-                .after(Duration.ofNanos(Math.max(0, nanos - callbacks.nowNanos())), () -> guard(this::start));
+        timer = callbacks.timers().after(Duration.ofNanos(Math.max(0, nanos - callbacks.nowNanos())), group::onDue);
     }
 
-    private void start() {
+    /// @param request null if no other event loop has batches in the group
+    void start(@Nullable MergedRequest request) {
         started = true;
-        search.begin(shares.values().stream().flatMap(List::stream).toList());
-        sendNext();
+        guard(() -> {
+            search.begin(shares.values().stream().flatMap(List::stream).toList());
+            sendNext(request);
+        });
+        if (request != null) {
+            request.onReady(callbacks, directors);
+        }
     }
 
-    private void sendNext() {
+    private void sendNext(@Nullable MergedRequest into) {
         while (!ended && inFlight == null) {
             var part = standing.isPaused() ? null : search.next();
             if (part == null) {
@@ -124,22 +112,31 @@ final class LogExport {
                 return;
             }
             var body = part.body(callbacks.exporter());
-            if (isTooLarge(body.size(), part.messages()) && part.messages() > 1) {
+            if (!standing.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
                 search.divide(part);
             } else {
-                send(part, body);
+                send(part, body, into);
             }
         }
     }
 
-    private void send(ExportPart part, LogRequestBody body) {
+    private void send(ExportPart part, LogRequestBody body, @Nullable MergedRequest into) {
         var bytes = body.write(callbacks.allocator());
         int size = bytes.readableBytes();
         var suspicion = part.suspicion();
         boolean witnessed = suspicion != null && suspicion.hasWitness(endpoint);
         part.items().forEach(each -> each.share().queue.countRepeat(each.batch(), endpoint.director()));
-        var request = callbacks.exporter().send(directors, endpoint, bytes, answer -> guard(() -> onAnswer(answer)));
-        inFlight = new InFlight(part, request, callbacks.nowNanos(), size, body.onlySource(), witnessed);
+        Consumer<LogExporter.Answer> done = answer -> guard(() -> onAnswer(answer));
+        var request = into == null || witnessed || suspicion != null && suspicion.isAccused()
+                ? null
+                : into.add(callbacks, bytes, part.messages(), done);
+        merged = request == null ? null : into;
+        if (request == null) {
+            request = callbacks.exporter().send(directors, endpoint, bytes, done);
+        }
+        inFlight = new InFlight(
+                part, request, callbacks.nowNanos(), size, merged == null ? body.onlySource() : null, witnessed);
+        group.onSent(inFlight.sentNanos);
         callbacks.addBufferedBytes(size);
     }
 
@@ -155,7 +152,7 @@ final class LogExport {
             case ACCEPTED, PARTLY_REJECTED -> onAccepted(sent, answer);
             case INVALID -> onRejected(sent, answer);
             case TOO_LARGE -> {
-                standing.onTooLarge(sent.bytes, callbacks.nowNanos());
+                standing.onTooLarge(merged == null ? sent.bytes : merged.bytes(), callbacks.nowNanos());
                 onRejected(sent, answer);
             }
             case INTERNAL_ERROR -> onInternalError(sent, answer);
@@ -171,7 +168,7 @@ final class LogExport {
                 end();
             }
         }
-        sendNext();
+        sendNext(null);
     }
 
     /// A partial success does not say which records it has rejected.
@@ -191,6 +188,10 @@ final class LogExport {
 
     private void onRejected(InFlight sent, LogExporter.Answer answer) {
         if (sent.part.items().isEmpty()) {
+            return;
+        }
+        if (merged != null) {
+            search.onRejectedWithOthers(sent.part, merged.answeredNanos());
             return;
         }
         if (!sent.witnessed) {
@@ -261,8 +262,8 @@ final class LogExport {
         if (inFlight != null) {
             takeInFlight().request.cancel();
         }
-        onEnded.accept(this);
-        if (refusal != null && !shares.isEmpty()) {
+        group.onEnded(callbacks.eventLoop());
+        if (refusal != null && !shares.isEmpty() && (merged == null || merged.tryReport())) {
             shares.keySet().iterator().next().queue.accounting.onExportRefused(cause(refusal.code(), refusal));
         }
         var reason = refusal == null ? "it had asked for a pause" : "its export ended with " + refusal.code();
@@ -285,12 +286,7 @@ final class LogExport {
         try {
             step.run();
         } catch (RuntimeException | OutOfMemoryError error) {
-            refusal = new LogExporter.Answer(
-                    ExchangeOutcome.ENDED_BY_GATEWAY,
-                    callbacks.onInternalError(error).code(),
-                    -1,
-                    0,
-                    null);
+            refusal = LogExporter.Answer.ofGateway(callbacks.onInternalError(error));
             end();
         }
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBuf;
@@ -43,5 +44,13 @@ public interface LogExporter {
             String code,
             long waitMillis,
             long rejectedRecords,
-            @Nullable String quote) {}
+            @Nullable String quote) {
+        static Answer ofGateway(RejectionCause cause) {
+            return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
+        }
+
+        Answer withRejected(long records) {
+            return new Answer(outcome, code, waitMillis, records, quote);
+        }
+    }
 }

@@ -47,7 +47,7 @@ public final class SharedConnections {
     private final DirectorSelector directors;
 
     private final DatagramOrigins origins = new DatagramOrigins();
-    private final WeightedTurns turns = new WeightedTurns();
+    private final WeightedTurns turns;
     private final List<Lane> active = new ArrayList<>();
 
     /// Those of the deal before, until their messages are confirmed or spooled.
@@ -81,6 +81,7 @@ public final class SharedConnections {
         this.settings = settings;
         this.callbacks = callbacks;
         this.directors = callbacks.directors();
+        this.turns = new WeightedTurns(directors.nextFirstTurn());
 
         deal();
     }

@@ -23,7 +23,7 @@ public final class SyslogBacklogs {
     /// The backlogs that get the messages of the current read.
     private final List<SyslogBacklog> receiving = new ArrayList<>();
 
-    private final WeightedTurns turns = new WeightedTurns();
+    private final WeightedTurns turns;
     private final SyslogSettings settings;
     private final DirectorSelector directors;
     private final Supplier<SyslogBacklog> factory;
@@ -40,6 +40,7 @@ public final class SyslogBacklogs {
             BacklogOwner owner) {
         this.settings = settings;
         this.directors = callbacks.directors();
+        this.turns = new WeightedTurns(directors.nextFirstTurn());
         this.factory = () -> new SyslogBacklog(settings, callbacks, accounting, overflows.get(), owner);
     }
 

@@ -12,22 +12,19 @@ import java.util.function.Predicate;
 /// The balancer's view of one cluster of a snapshot: its Directors with their runtime state, and its retry
 /// budget.
 ///
-/// Each event loop creates it anew when the snapshot changes, with the same retry budget and round-robin
-/// position. *Confined to one event loop.*
+/// Each event loop creates it anew when the snapshot changes. The retry budget and the round-robin position are the
+/// gateway's. *Confined to one event loop.*
 public final class ClusterBalancingState {
 
     private final Cluster cluster;
     private final List<Director> directors;
     private final DirectorRuntimeState[] directorStates;
     private final long eligible;
-    private final RetryBudget retryBudget;
-    private int roundRobinPosition;
+    private final ClusterRuntimeState shared;
 
-    public ClusterBalancingState(
-            Cluster cluster, DirectorStateRegistry registry, RetryBudget retryBudget, int roundRobinPosition) {
+    public ClusterBalancingState(Cluster cluster, DirectorStateRegistry registry) {
         this.cluster = cluster;
-        this.retryBudget = retryBudget;
-        this.roundRobinPosition = roundRobinPosition;
+        this.shared = registry.ofCluster(cluster.name());
         // Only Directors that leave a pool make the list longer than a bit set. Those beyond it get nothing new.
         this.directors = cluster.directors().size() > Long.SIZE
                 ? cluster.directors().subList(0, Long.SIZE)
@@ -58,8 +55,19 @@ public final class ClusterBalancingState {
         return cluster;
     }
 
-    public RetryBudget retryBudget() {
-        return retryBudget;
+    /// Adds the share of one request to the retry budget.
+    public void countRequest() {
+        shared.retries.deposit();
+    }
+
+    /// To be called a few times a second.
+    public void creditRetries(long nowNanos) {
+        shared.retries.credit(cluster.retries(), nowNanos);
+    }
+
+    /// False when the retry budget is used up.
+    public boolean tryWithdrawRetry(long nowNanos) {
+        return shared.retries.tryWithdraw(cluster.retries(), nowNanos);
     }
 
     public int directorCount() {
@@ -157,8 +165,11 @@ public final class ClusterBalancingState {
 
     /// The position of the next exchange: one more with each call, never negative.
     public int nextRoundRobinPosition() {
-        int position = roundRobinPosition;
-        roundRobinPosition = position + 1 & Integer.MAX_VALUE;
-        return position;
+        return shared.roundRobinPosition.getAndIncrement() & Integer.MAX_VALUE;
+    }
+
+    /// The position at which a new [WeightedTurns] begins: one more with each call.
+    public int nextFirstTurn() {
+        return shared.firstTurn.getAndIncrement();
     }
 }

@@ -20,7 +20,7 @@ public final class ClusterRotationReader {
     private final SortedMap<ServiceName, ServiceRotation> services = new TreeMap<>();
 
     public ClusterRotationReader(Cluster cluster, DirectorStateRegistry registry, long nowNanos) {
-        this.cluster = new ClusterBalancingState(cluster, registry, new RetryBudget(cluster.retries(), 1, nowNanos), 0);
+        this.cluster = new ClusterBalancingState(cluster, registry);
         for (var director : cluster.directors()) {
             for (var service : director.services().keySet()) {
                 services.computeIfAbsent(service, _ -> new ServiceRotation(this.cluster, service, nowNanos));

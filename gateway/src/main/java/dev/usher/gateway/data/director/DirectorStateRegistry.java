@@ -11,10 +11,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Runtime state of every Director in the current snapshot. *Thread-safe.* Bounded by the snapshot.
+/// Runtime state of every Director and cluster in the current snapshot. *Thread-safe.* Bounded by the snapshot.
 public final class DirectorStateRegistry {
 
     private final ConcurrentHashMap<Key, DirectorRuntimeState> states = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<ClusterName, ClusterRuntimeState> clusters = new ConcurrentHashMap<>();
 
     /// Those of the last snapshot; null before the first. A thread that still reads an older one may add others.
     private volatile @Nullable Set<Key> retained;
@@ -26,16 +27,21 @@ public final class DirectorStateRegistry {
                 key -> new DirectorRuntimeState(key.cluster, key.director));
     }
 
+    ClusterRuntimeState ofCluster(ClusterName name) {
+        return clusters.computeIfAbsent(name, _ -> new ClusterRuntimeState());
+    }
+
     /// Whether the Director of `state` has been in every snapshot since that state was created.
     public boolean contains(DirectorRuntimeState state) {
         return state.equals(states.get(new Key(state.cluster(), state.name())));
     }
 
-    /// Removes Directors that are no longer in `snapshot`.
+    /// Removes Directors and clusters that are no longer in `snapshot`.
     public void retain(ConfigurationSnapshot snapshot) {
         var present = new HashSet<Key>();
         snapshot.directors().forEach(director -> present.add(new Key(director.cluster(), director.name())));
         states.keySet().retainAll(present);
+        clusters.keySet().retainAll(snapshot.clusters().keySet());
         retained = present;
     }
 

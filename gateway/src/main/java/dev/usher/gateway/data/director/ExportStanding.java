@@ -13,6 +13,9 @@ public final class ExportStanding {
     /// One message that is too large must not make all requests tiny.
     private static final int BYTES_MIN = 16 << 10;
 
+    /// Loki repeats the resource in each record, and answers 503 when that makes more than 4 MiB.
+    private static final int MESSAGES_MAX = 6000;
+
     private static final long LIMIT_KEPT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final AtomicInteger pauses = new AtomicInteger();
@@ -57,6 +60,11 @@ public final class ExportStanding {
     public void onTooLarge(int bytes, long nowNanos) {
         limitBytes = Math.clamp(bytes / 2, BYTES_MIN, bytesMax(nowNanos));
         limitNanos = nowNanos;
+    }
+
+    /// Whether a request may be so large.
+    public boolean takes(int bytes, int messages, long nowNanos) {
+        return bytes <= bytesMax(nowNanos) && messages <= MESSAGES_MAX;
     }
 
     /// The size of a request before compression.

@@ -2,50 +2,64 @@ package dev.usher.gateway.data.director;
 
 import dev.usher.gateway.core.config.cluster.RetrySettings;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// Limits retries to a fixed share of the requests, so that they do not overload a failing cluster.
 ///
-/// Every request adds a fraction of a retry, every retry takes one out; a small number is added every
-/// second, so that a cluster with little traffic can retry too. Each event loop has its own. *Confined to
-/// one event loop.*
-public final class RetryBudget {
-
-    private static final long ONE_RETRY = 100 * TimeUnit.SECONDS.toNanos(1);
+/// Every request adds a fraction of a retry, every retry takes one out; a small number is added every second, so that
+/// a cluster with little traffic can retry too. What is saved has a limit, which grows with the requests of the last
+/// second, as more are in flight when a Director of a busy cluster fails. *Thread-safe:* a request takes no lock.
+final class RetryBudget {
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ONE_RETRY = 100 * SECOND_NANOS;
     private static final int SAVED_SECONDS_MAX = 10;
 
-    private final long perRequest;
-    private final long perNano;
-    private final long balanceMax;
-    private long balance;
-    private long lastCreditNanos;
+    /// The share of so many requests can always be saved.
+    private static final int SAVED_REQUESTS_MIN = 100;
 
-    /// Starts with the retries of one second.
-    ///
-    /// @param eventLoops how many budgets share `limits.minimumPerSecond()`; each gets at least one a
-    /// second
-    public RetryBudget(RetrySettings limits, int eventLoops, long nowNanos) {
-        int perSecond = limits.minimumPerSecond() == 0 ? 0 : Math.max(1, limits.minimumPerSecond() / eventLoops);
-        this.perRequest = ONE_RETRY / 100 * limits.budgetPercent();
-        this.perNano = 100L * perSecond;
-        this.balanceMax = ONE_RETRY * Math.max(perSecond * SAVED_SECONDS_MAX, limits.budgetPercent());
-        this.balance = ONE_RETRY * perSecond;
-        this.lastCreditNanos = nowNanos;
-    }
+    private final LongAdder requests = new LongAdder();
+    private long balance;
+    private @Nullable Long lastCreditNanos;
+    private long secondStartNanos;
+    private long requestsOfThisSecond;
+    private long requestsOfLastSecond;
 
     /// Adds the share of one request.
-    public void deposit() {
-        balance = Math.min(balanceMax, balance + perRequest);
+    void deposit() {
+        requests.increment();
     }
 
     /// Takes one retry out; false when none is left.
-    public boolean tryWithdraw(long nowNanos) {
-        long elapsedNanos = Math.clamp(nowNanos - lastCreditNanos, 0, TimeUnit.SECONDS.toNanos(SAVED_SECONDS_MAX));
-        lastCreditNanos = nowNanos;
-        balance = Math.min(balanceMax, balance + elapsedNanos * perNano);
+    synchronized boolean tryWithdraw(RetrySettings limits, long nowNanos) {
+        credit(limits, nowNanos);
         if (balance < ONE_RETRY) {
             return false;
         }
         balance -= ONE_RETRY;
         return true;
+    }
+
+    /// To be called a few times a second. The first call adds the retries of one second.
+    synchronized void credit(RetrySettings limits, long nowNanos) {
+        long sinceNanos = lastCreditNanos == null ? nowNanos - SECOND_NANOS : lastCreditNanos;
+        if (lastCreditNanos == null || nowNanos - secondStartNanos >= SECOND_NANOS) {
+            secondStartNanos = nowNanos;
+            requestsOfLastSecond = requestsOfThisSecond;
+            requestsOfThisSecond = 0;
+        }
+        // Another event loop may have read the clock later, and come first.
+        long elapsedNanos = Math.max(0, nowNanos - sinceNanos);
+        lastCreditNanos = sinceNanos + elapsedNanos;
+        long added = requests.sumThenReset();
+        requestsOfThisSecond += added;
+
+        long perRequest = ONE_RETRY / 100 * limits.budgetPercent();
+        long perNano = 100L * limits.minimumPerSecond();
+        long savedNanos = SAVED_SECONDS_MAX * SECOND_NANOS;
+        long savedRequests = Math.max(SAVED_REQUESTS_MIN, Math.max(requestsOfLastSecond, requestsOfThisSecond));
+        balance = Math.min(
+                Math.max(savedNanos * perNano, savedRequests * perRequest),
+                balance + Math.min(elapsedNanos, savedNanos) * perNano + added * perRequest);
     }
 }

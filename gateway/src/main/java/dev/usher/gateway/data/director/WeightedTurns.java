@@ -14,6 +14,11 @@ public final class WeightedTurns {
     private boolean equal = true;
     private int position;
 
+    /// @param firstTurn differs between instances, so that the first things of all do not reach one receiver
+    public WeightedTurns(int firstTurn) {
+        this.position = firstTurn;
+    }
+
     /// The point from 0 to below `total` that turn number `position` falls on.
     public static int pointOf(int position, int total) {
         return (int) (Integer.toUnsignedLong(position * GOLDEN_STEP) * total >>> Integer.SIZE);
@@ -36,8 +41,11 @@ public final class WeightedTurns {
     /// The index of the receiver whose turn it is.
     public int next() {
         position++;
+        if (weights.length <= 1) {
+            return 0;
+        }
         if (equal) {
-            position = position > 0 && position < weights.length ? position : 0;
+            position = position > 0 && position < weights.length ? position : Math.floorMod(position, weights.length);
             return position;
         }
         int index = 0;

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.data.relay.otlp.MemoryAllowance;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +24,7 @@ public final class BufferMemoryMonitor {
     private static final int HELD_BYTES_MAX = 8 * 1024 * 1024;
     private static final int HELD_SHARE = 64;
     private static final int BODY_COPY_SHARE = 8;
+    private static final int UNFINISHED_INPUT_SHARE = 32;
 
     /// The decoders of exports share this part of the heap, and those of copies half as much.
     private static final int HEAP_SHARE = 6;
@@ -31,6 +33,7 @@ public final class BufferMemoryMonitor {
     private static final long HEAP_BYTES_MIN = 9 << 20;
 
     final BodyCopyBudget bodyCopies;
+    final UnfinishedInputBudget unfinishedInput;
 
     /// The trace exports in work count as pending bytes, and stop short of making memory scarce for other requests.
     public final MemoryAllowance exports;
@@ -72,6 +75,7 @@ public final class BufferMemoryMonitor {
         this.limitBytes = availableBytes / 2;
         this.heldBytesNormally = Math.clamp(availableBytes / HELD_SHARE, HELD_BYTES_MIN, HELD_BYTES_MAX);
         this.ticker = ticker;
+        this.unfinishedInput = new UnfinishedInputBudget(availableBytes / UNFINISHED_INPUT_SHARE);
         this.bodyCopies = new BodyCopyBudget(availableBytes / BODY_COPY_SHARE, this::plentiful);
         long heapBytes = Math.max(HEAP_BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
         var heap = new SharedAllowance(new AtomicLong(), heapBytes, this::onShortage, null);

@@ -120,7 +120,8 @@ public final class ClusterConnectionPools {
                 new byte[balancingState.directorCount()][]);
     }
 
-    void updateShares(long nowNanos) {
+    void runPeriodicTasks(long nowNanos) {
+        balancingState.creditRetries(nowNanos);
         services.values().forEach(service -> service.rotation.updateShares(nowNanos));
     }
 

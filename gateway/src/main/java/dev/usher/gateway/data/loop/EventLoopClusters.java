@@ -11,7 +11,6 @@ import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.count.TrafficSample;
 import dev.usher.gateway.data.director.ClusterBalancingState;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.RetryBudget;
 import dev.usher.gateway.data.loop.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
@@ -32,31 +31,28 @@ public final class EventLoopClusters {
     public final LoopTallies tallies = new LoopTallies();
     private final DataPlaneDependencies shared;
     private final UpstreamPools pools;
-    private final int eventLoopCount;
     private final Runnable onNewSnapshot;
     private final LogThrottle protocolFailures;
     private final RandomGenerator random = RandomGenerator.of("Xoroshiro128PlusPlus");
     private volatile Map<ClusterName, ClusterConnectionPools> clusters = Map.of();
     private ConfigurationSnapshot currentSnapshot = ConfigurationSnapshot.EMPTY;
 
-    /// @param eventLoopCount number of all event loops, which share each cluster's retry budget
     public EventLoopClusters(
             DataPlaneDependencies shared,
             UpstreamPools pools,
             ReconnectTargets reconnectTargets,
-            int eventLoopCount,
+            LogThrottle protocolFailures,
             Runnable onNewSnapshot) {
         this.shared = shared;
         this.pools = pools;
         this.reconnectTargets = reconnectTargets;
-        this.eventLoopCount = eventLoopCount;
         this.onNewSnapshot = onNewSnapshot;
-        this.protocolFailures = new LogThrottle(shared.ticker());
+        this.protocolFailures = protocolFailures;
     }
 
-    /// Advances slow starts.
-    public void updateShares(long nowNanos) {
-        clusters.values().forEach(cluster -> cluster.updateShares(nowNanos));
+    /// Advances slow starts and retry budgets.
+    public void runPeriodicTasks(long nowNanos) {
+        clusters.values().forEach(cluster -> cluster.runPeriodicTasks(nowNanos));
     }
 
     /// The current snapshot; applied to this event loop first if it is new.
@@ -111,9 +107,7 @@ public final class EventLoopClusters {
     public boolean tryWithdrawRetry(HttpExchange exchange) {
         var cluster = cluster(exchange.authenticated().routed().cluster());
         return cluster != null
-                && cluster.balancingState()
-                        .retryBudget()
-                        .tryWithdraw(shared.ticker().nanos());
+                && cluster.balancingState().tryWithdrawRetry(shared.ticker().nanos());
     }
 
     /// Called when an endpoint refused a connection, or did not accept it in time.
@@ -175,7 +169,7 @@ public final class EventLoopClusters {
         for (var cluster : current.clusters().values()) {
             var previous = unlessRecreated(before.get(cluster.name()));
             var traffic = previous == null ? new ClusterCounts() : previous.traffic;
-            var balancing = balancingState(cluster, previous);
+            var balancing = new ClusterBalancingState(cluster, shared.directorStates());
             next.put(cluster.name(), new ClusterConnectionPools(balancing, traffic, random, nowNanos, pools));
         }
         currentSnapshot = current;
@@ -193,16 +187,5 @@ public final class EventLoopClusters {
             }
         }
         return null;
-    }
-
-    private ClusterBalancingState balancingState(Cluster cluster, @Nullable ClusterConnectionPools previous) {
-        if (previous == null || !previous.cluster().retries().equals(cluster.retries())) {
-            var budget = new RetryBudget(
-                    cluster.retries(), eventLoopCount, shared.ticker().nanos());
-            return new ClusterBalancingState(cluster, shared.directorStates(), budget, 0);
-        }
-        var state = previous.balancingState();
-        return new ClusterBalancingState(
-                cluster, shared.directorStates(), state.retryBudget(), state.nextRoundRobinPosition());
     }
 }

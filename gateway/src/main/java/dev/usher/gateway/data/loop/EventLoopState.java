@@ -9,7 +9,6 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.count.EventLoopTokenTraffic;
 import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.DirectorConnections;
-import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
@@ -40,13 +39,13 @@ public final class EventLoopState {
     private static final System.Logger LOG = System.getLogger(EventLoopState.class.getName());
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    /// How many streams leave their fallback in half a second.
-    private static final int RETURNING_STREAMS_MAX = 100;
+    /// Exchanges in flight are looked at in every so many periodic runs.
+    private static final int RUNS_PER_REVIEW = 5;
 
     public final EventLoop eventLoop;
     public final EventLoopClusters clusters;
     public final LoopTallies tallies;
-    public final ExportLanes exportLanes = new ExportLanes();
+    public final OverloadGuard.EventLoopLag lag;
     public final FallbackRouter fallbacks;
     public final HttpRelay http;
     public final OpeningConnections opening = new OpeningConnections();
@@ -68,12 +67,10 @@ public final class EventLoopState {
 
     private final BufferMemoryMonitor memory;
     private final Ticker ticker;
-    private final OverloadGuard.EventLoopLag lag;
     private final UpstreamPools pools;
     private final List<RelayGroup> relayGroups = new ArrayList<>();
 
     private long periodicRuns;
-    private long schedules;
     private boolean closesDownstream;
 
     EventLoopState(
@@ -94,9 +91,10 @@ public final class EventLoopState {
         this.served = new DecisionHistory(shared.options().explainHistory());
         this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());
         var random = RandomGenerator.of("Xoroshiro128PlusPlus");
-        this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies);
+        this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies, memory.unfinishedInput);
         this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
-        this.clusters = new EventLoopClusters(shared, pools, targets, count, this::reauthoriseLater);
+        this.clusters =
+                new EventLoopClusters(shared, pools, targets, condition.protocolFailures, this::reauthoriseLater);
         this.tallies = clusters.tallies;
         this.splits = new SplitQueue(eventLoop, memory.exports);
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
@@ -114,7 +112,7 @@ public final class EventLoopState {
 
     /// Counts up, so that relays can spread their periodic work.
     public long nextScheduleNumber() {
-        return schedules++;
+        return condition.schedules.getAndIncrement();
     }
 
     /// Ends a step. Open requests and waiting messages are measured only now.
@@ -147,7 +145,7 @@ public final class EventLoopState {
     public void closeDownstream() {
         closesDownstream = true;
         http.clients.closeIdle(_ -> true, RejectionCause.SHUTTING_DOWN);
-        http.clients.closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
+        closeWebSockets(_ -> true, RejectionCause.SHUTTING_DOWN);
         relayGroups.forEach(RelayGroup::finish);
         unreadMessages.recallUnlessHealthy();
     }
@@ -155,12 +153,16 @@ public final class EventLoopState {
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
     public void closeHttpConnections(ListenerContext listener) {
         http.clients.closeIdle(connection -> connection.belongsTo(listener), RejectionCause.LISTENER_CHANGED);
-        http.clients.closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
+        closeWebSockets(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
     }
 
     public void cutHttpExchanges(ListenerContext listener) {
         http.clients.cut(exchange -> belongsTo(exchange, listener), RejectionCause.LISTENER_CHANGED);
         closeHttpConnections(listener);
+    }
+
+    private void closeWebSockets(Predicate<RelayedExchange> filter, RejectionCause cause) {
+        http.clients.closeWebSockets(filter, cause, condition.reconnects::takeTurn);
     }
 
     private static boolean belongsTo(RelayedExchange exchange, ListenerContext listener) {
@@ -188,7 +190,7 @@ public final class EventLoopState {
 
     /// Closes the connections to `director` that no exchange uses, and its WebSockets.
     public void closeIdle(DirectorRuntimeState director) {
-        http.clients.closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
+        closeWebSockets(exchange -> director.equals(exchange.director()), RejectionCause.DIRECTOR_DRAINED);
         pools.closeIdle(director);
     }
 
@@ -237,22 +239,20 @@ public final class EventLoopState {
         if (condition.shuttingDown()) {
             unreadMessages.recallUnlessHealthy();
         }
-        clusters.updateShares(nowNanos);
+        clusters.runPeriodicTasks(nowNanos);
         lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
         periodicRuns++;
-        if (periodicRuns % 5 == 0) {
+        if (periodicRuns % RUNS_PER_REVIEW == 0) {
             pools.closeExpired();
             long now = ticker.epochMillis();
-            int returning = 0;
             for (var exchange : http.clients.liveExchanges()) {
                 var cause = exchange.stages().authoriser().expiry(exchange.authenticated(), now);
                 if (cause != null) {
                     exchange.cut(cause);
-                } else if (returning < RETURNING_STREAMS_MAX
-                        && fallbacks.isLeftBehind(exchange.authenticated())
+                } else if (fallbacks.isLeftBehind(exchange.authenticated())
                         && exchange.isStream()
-                        && exchange.canMove()) {
-                    returning++;
+                        && exchange.canMove()
+                        && condition.reconnects.tryTakeTurn(PERIOD.multipliedBy(RUNS_PER_REVIEW))) {
                     exchange.move();
                 }
             }

@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -33,6 +34,8 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// What all connections of one listener share: settings, limits, meters and logs. It outlasts its socket, until the
@@ -52,6 +55,9 @@ public final class ListenerContext {
     public final LogThrottle rateNotices;
     public final LogThrottle truncationWarnings;
     public final @Nullable Spool spool;
+
+    /// The requests or connections that its copies have open at each service, on all event loops.
+    public final Map<ServiceTarget, AtomicInteger> openCopies = new ConcurrentHashMap<>();
 
     private final DataPlaneDependencies shared;
     private final DecisionHistory refusals;

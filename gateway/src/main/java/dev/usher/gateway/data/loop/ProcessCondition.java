@@ -6,6 +6,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.exchange.JwtVerifier;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.ArrivalStamps;
+import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.TokenByteLimiter;
 import java.lang.System.Logger;
@@ -13,10 +14,11 @@ import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// What all event loops must know of the process: whether memory is short, whether it is overloaded, and whether it
-/// shuts down. *Thread-safe.*
+/// shuts down. It also has the counts and paces that they share. *Thread-safe.*
 public final class ProcessCondition {
 
     private static final Logger LOG = System.getLogger(ProcessCondition.class.getName());
@@ -28,6 +30,12 @@ public final class ProcessCondition {
     public final TokenByteLimiter tokenBytes;
     public final HostHint hostHint = new HostHint();
     public final ArrivalStamps arrivalStamps = new ArrivalStamps(new SecureRandom());
+    public final ExportLanes exportLanes = new ExportLanes();
+
+    final ReconnectPace reconnects;
+    final LogThrottle protocolFailures;
+    final AtomicLong schedules = new AtomicLong();
+
     private final LogThrottle internalErrors;
     private final Ticker ticker;
     private volatile @Nullable JwtVerifier jwtVerifier;
@@ -42,6 +50,8 @@ public final class ProcessCondition {
                 options.loadShedding(), options.heapExceedsPercent(), new SecureRandom(), new ThreadCpuClock()::nanos);
         this.tokenBytes = new TokenByteLimiter(ticker.nanos());
         this.ticker = ticker;
+        this.reconnects = new ReconnectPace(ticker);
+        this.protocolFailures = new LogThrottle(ticker);
         this.internalErrors = new LogThrottle(ticker);
     }
 

@@ -116,6 +116,12 @@ public final class ServiceDirectorSelector implements DirectorSelector {
     }
 
     @Override
+    public int nextFirstTurn() {
+        var cluster = cluster();
+        return cluster == null ? 0 : cluster.balancingState().nextFirstTurn();
+    }
+
+    @Override
     public List<EndpointHealth> selectable() {
         var service = service();
         var found = new ArrayList<EndpointHealth>();

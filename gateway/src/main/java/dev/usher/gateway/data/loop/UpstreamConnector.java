@@ -51,7 +51,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         }
         var balancing = cluster.balancingState();
         if (splits != null && !exchange.triedDirectors().any()) {
-            balancing.retryBudget().deposit();
+            balancing.countRequest();
             exchange.summary().countStart(cluster.traffic, exchange.requestHead());
         }
         var service = cluster.findService(routed.service());

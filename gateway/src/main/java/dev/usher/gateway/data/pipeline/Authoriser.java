@@ -307,9 +307,8 @@ public final class Authoriser implements RequestAuthoriser {
     }
 
     private boolean isShed(IpAddress source) {
-        var requests = condition.overload.requests;
         return condition.memory.scarce()
-                || !(connection == null ? requests.wouldAdmit(source) : requests.tryAdmit(source));
+                || !(connection == null ? condition.overload.wouldAdmitRequest(source) : state.lag.tryAdmit(source));
     }
 
     private boolean hasUnlistedProxy() {

@@ -12,6 +12,7 @@ import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ abstract class CopyQueue implements RelayGroup {
     final OpenFileBudget openFiles;
     final UnreadLedger unread = new UnreadLedger((_, _) -> {});
 
+    private final AtomicInteger openCopies;
     private long queuedBytes;
     private long lastOfferNanos;
     private boolean offered;
@@ -44,6 +46,7 @@ abstract class CopyQueue implements RelayGroup {
         this.target = key.target;
         this.counters = listener.meters.copiesTo(target.to(), listener.unit());
         this.openFiles = openFiles;
+        this.openCopies = listener.openCopies.computeIfAbsent(target.to(), _ -> new AtomicInteger());
         this.lastOfferNanos = listener.ticker.nanos();
     }
 
@@ -92,6 +95,15 @@ abstract class CopyQueue implements RelayGroup {
     final void addBytes(long change) {
         queuedBytes += change;
         state.condition.memory.addCopyBytes(change);
+    }
+
+    /// Counts a request or connection, unless all event loops together have `limit` of them.
+    final boolean tryCountOpen(int limit) {
+        return openCopies.getAndUpdate(open -> open < limit ? open + 1 : open) < limit;
+    }
+
+    final void countClosed() {
+        openCopies.decrementAndGet();
     }
 
     final void noteOffer() {

@@ -66,20 +66,16 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
 
     @Override
     void flush() {
-        if (canSend()) {
+        if (!ready.isEmpty() && tryCountOpen(IN_FLIGHT_MAX)) {
             ready.removeFirst().send();
             sendNextLater();
         }
     }
 
     private void sendNextLater() {
-        if (canSend()) {
+        if (!ready.isEmpty()) {
             flushInNextRound();
         }
-    }
-
-    private boolean canSend() {
-        return !ready.isEmpty() && sent.size() < IN_FLIGHT_MAX;
     }
 
     @Override
@@ -213,6 +209,8 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
                 all.addLast(this);
                 exchange = request.send(to, body, HttpCopyQueue.this, this::onEnded);
                 releaseBody();
+            } else {
+                countClosed();
             }
             if (exchange == null) {
                 end(null);
@@ -243,6 +241,7 @@ final class HttpCopyQueue extends CopyQueue implements RequestDispatcher {
             counters.onCopyEnded(answer);
             if (sent.remove(this)) {
                 openFiles.release(1);
+                countClosed();
                 sendNextLater();
             }
         }

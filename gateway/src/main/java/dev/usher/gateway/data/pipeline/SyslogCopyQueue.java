@@ -98,9 +98,11 @@ final class SyslogCopyQueue extends CopyQueue {
 
         private boolean tryOpen() {
             var routed = route(original);
-            if (routed == null
-                    || open.size() >= listenerSettings.limits().connections()
-                    || !openFiles.tryTakeSpare(files)) {
+            if (routed == null || !tryCountOpen(listenerSettings.limits().connections())) {
+                return false;
+            }
+            if (!openFiles.tryTakeSpare(files)) {
+                countClosed();
                 return false;
             }
             directors.reroute(routed);
@@ -128,6 +130,7 @@ final class SyslogCopyQueue extends CopyQueue {
             opened().close();
             copy = null;
             open.remove(this);
+            countClosed();
             openFiles.release(files);
         }
 

@@ -148,7 +148,7 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public ExportLanes exportLanes() {
-        return state.exportLanes;
+        return state.condition.exportLanes;
     }
 
     @Override

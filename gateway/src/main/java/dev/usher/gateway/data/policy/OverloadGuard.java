@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.policy;
 
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
+import dev.usher.gateway.core.net.IpAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -9,10 +10,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// Decides whether the gateway is overloaded, by its heap and by how late its event loops run, and sheds the
-/// connections and requests of its heaviest sources meanwhile.
+/// connections and requests of its heaviest sources meanwhile. While fewer than half of the event loops are late, only
+/// those refuse requests: a refusal elsewhere would not relieve them.
 ///
 /// *Thread-safe:* [#check] runs on one thread, and each [EventLoopLag] on its event loop.
 public final class OverloadGuard {
@@ -32,7 +33,8 @@ public final class OverloadGuard {
     private final LongSupplier threadCpuNanos;
     private final IntPredicate heapExceedsPercent;
     public final FairLoadShedder connections;
-    public final FairLoadShedder requests;
+
+    final FairLoadShedder requests;
     private final List<EventLoopLag> eventLoops = new CopyOnWriteArrayList<>();
     private volatile String reason = "";
 
@@ -54,9 +56,19 @@ public final class OverloadGuard {
         private long dueNanos;
         private long lastCpuNanos;
         private volatile int lateRuns;
+        private volatile boolean sheds;
 
         private EventLoopLag(long dueNanos) {
             this.dueNanos = dueNanos;
+        }
+
+        /// Counts a request on this event loop, and says whether it is within the allowance of its source.
+        public boolean tryAdmit(IpAddress source) {
+            return !sheds || requests.tryAdmit(source);
+        }
+
+        private boolean isLate() {
+            return lateRuns >= LATE_RUNS_IN_A_ROW;
         }
 
         /// @param nextDueNanos when the task should run again
@@ -79,13 +91,22 @@ public final class OverloadGuard {
 
     /// To be called every [#CHECK_INTERVAL].
     public void check() {
-        var found = findOverload();
-        boolean before = isShedding();
-        if (found != null) {
-            reason = found;
+        var late = eventLoops.stream().filter(EventLoopLag::isLate).toList();
+        boolean manyLate = !late.isEmpty() && 2 * late.size() >= eventLoops.size();
+        boolean heapFull = !manyLate && settings.heapPercent() > 0 && heapExceedsPercent.test(settings.heapPercent());
+        if (heapFull) {
+            reason = "the heap is more than " + settings.heapPercent() + " % full";
+        } else if (!late.isEmpty()) {
+            reason = "an event loop is late by more than "
+                    + settings.eventLoopLag().toMillis() + " ms";
         }
-        connections.endSecond(found != null);
-        requests.endSecond(found != null);
+
+        boolean before = isShedding();
+        connections.endSecond(heapFull || manyLate);
+        requests.endSecond(heapFull || !late.isEmpty());
+        for (var loop : eventLoops) {
+            loop.sheds = requests.isShedding() && (loop.sheds || heapFull || manyLate || late.contains(loop));
+        }
         if (isShedding() && !before) {
             LOG.log(Level.WARNING, "overloaded, so a part of what the heaviest sources send is refused: {0}", reason);
         } else if (before && !isShedding()) {
@@ -93,14 +114,9 @@ public final class OverloadGuard {
         }
     }
 
-    private @Nullable String findOverload() {
-        if (eventLoops.stream().anyMatch(lag -> lag.lateRuns >= LATE_RUNS_IN_A_ROW)) {
-            return "an event loop is late by more than "
-                    + settings.eventLoopLag().toMillis() + " ms";
-        }
-        return settings.heapPercent() > 0 && heapExceedsPercent.test(settings.heapPercent())
-                ? "the heap is more than " + settings.heapPercent() + " % full"
-                : null;
+    /// Whether every event loop would admit a request of `source`.
+    public boolean wouldAdmitRequest(IpAddress source) {
+        return requests.wouldAdmit(source);
     }
 
     public boolean isShedding() {

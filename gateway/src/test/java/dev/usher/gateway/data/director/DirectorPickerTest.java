@@ -151,7 +151,8 @@ class DirectorPickerTest {
     private static ClusterBalancingState balancingState(
             BalancingPolicy policy, List<Director> directors, DirectorStateRegistry directorStates, int position) {
         Cluster cluster = SampleClusters.cluster(policy, directors);
-        return new ClusterBalancingState(cluster, directorStates, new RetryBudget(cluster.retries(), 1, 0), position);
+        directorStates.ofCluster(cluster.name()).roundRobinPosition.set(position);
+        return new ClusterBalancingState(cluster, directorStates);
     }
 
     private static boolean hasCandidate(ClusterBalancingState cluster, long excluded) {

@@ -39,7 +39,7 @@ class DirectorStateRegistryTest {
     void aClusterIsUncheckedUntilOneOfItsDirectorsIsChecked() {
         var directors = SampleClusters.directors(2);
         var cluster = SampleClusters.cluster(BalancingPolicy.LEAST_REQUESTS, directors);
-        var state = new ClusterBalancingState(cluster, registry, new RetryBudget(cluster.retries(), 1, 0), 0);
+        var state = new ClusterBalancingState(cluster, registry);
         assertThat(state.allUnchecked()).isTrue();
 
         registry.of(directors.getLast()).updateHealthCheckStatus(new HealthStatus(DirectorHealth.DOWN, "refused", 0));

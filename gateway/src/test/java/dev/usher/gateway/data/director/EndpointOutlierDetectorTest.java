@@ -138,8 +138,6 @@ class EndpointOutlierDetectorTest {
         directors.forEach(
                 director -> registry.of(director).updateHealthCheckStatus(new HealthStatus(DirectorHealth.UP, "", 0)));
         var cluster = SampleClusters.cluster(BalancingPolicy.LEAST_REQUESTS, directors);
-        return new EndpointOutlierDetector(
-                new ClusterBalancingState(cluster, registry, new RetryBudget(cluster.retries(), 1, 0), 0),
-                SampleClusters.HTTP);
+        return new EndpointOutlierDetector(new ClusterBalancingState(cluster, registry), SampleClusters.HTTP);
     }
 }

@@ -101,9 +101,6 @@ class LargePoolTest {
         var states = new DirectorStateRegistry();
         directors.forEach(each -> states.of(each)
                 .updateHealthCheckStatus(new DirectorRuntimeState.HealthStatus(DirectorHealth.UP, "", 0)));
-        return new ServiceRotation(
-                new ClusterBalancingState(cluster, states, new RetryBudget(cluster.retries(), 1, 0), 0),
-                SampleClusters.HTTP,
-                0);
+        return new ServiceRotation(new ClusterBalancingState(cluster, states), SampleClusters.HTTP, 0);
     }
 }

@@ -154,8 +154,7 @@ class SlownessAndLoadTest {
         var states = health.split(" ", -1);
         var cluster =
                 SampleClusters.cluster(SampleClusters.balancing(balancing), SampleClusters.directors(states.length));
-        var state = new ClusterBalancingState(
-                cluster, new DirectorStateRegistry(), new RetryBudget(cluster.retries(), 1, 0), 0);
+        var state = new ClusterBalancingState(cluster, new DirectorStateRegistry());
         for (int i = 0; i < states.length; i++) {
             state.directorState(i)
                     .updateHealthCheckStatus(

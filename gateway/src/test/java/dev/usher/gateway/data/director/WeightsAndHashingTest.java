@@ -240,7 +240,7 @@ class WeightsAndHashingTest {
                             .mapToObj(i -> SampleClusters.placed(plain.get(i), weights[i], i < local))
                             .toList());
             IntStream.range(0, weights.length).forEach(i -> setHealth(i, DirectorHealth.UP));
-            var state = new ClusterBalancingState(cluster, states, new RetryBudget(cluster.retries(), 1, 0), 0);
+            var state = new ClusterBalancingState(cluster, states);
             rotation = new ServiceRotation(state, SampleClusters.HTTP, time.nanos());
             picker = new DirectorPicker(rotation, new Random(1));
         }

@@ -140,7 +140,7 @@ class ClientLimitsIT {
         var yaml = "protocol: %s, timeouts: {handshake: 1m}, tls: {certificates: [{cert_file: %s, key_file: %s}]}"
                 .formatted(protocol, server.certificate(), server.key());
         var strangers = new ArrayList<RawClient>();
-        try (var gateway = listener(yaml).start()) {
+        try (var gateway = listener(yaml).bufferBytes(128 << 20).eventLoops(64).start()) {
             while (gateway.logEntries().isEmpty() && strangers.size() < 2_000) {
                 var source = "127.0.0." + (2 + strangers.size() / 500);
                 strangers.add(RawClient.connectFrom(source, gateway.port()));

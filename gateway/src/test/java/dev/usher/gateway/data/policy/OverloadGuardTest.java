@@ -60,6 +60,25 @@ class OverloadGuardTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2, false", "3, true", "64, true"})
+    void oneLateEventLoopAmongManyShedsAlone(int eventLoops, boolean othersAdmit) {
+        var loops = IntStream.range(0, eventLoops)
+                .mapToObj(_ -> monitor.addEventLoop(time.nanos()))
+                .toList();
+        for (int run = 0; run < 10; run++) {
+            runAfter(loops.getFirst(), 700);
+            for (int i = 0; i < 100; i++) {
+                loops.forEach(loop -> loop.tryAdmit(HEAVY));
+                monitor.connections.tryAdmit(HEAVY);
+            }
+        }
+
+        assertThat(loops.getFirst().tryAdmit(HEAVY)).isFalse();
+        assertThat(loops.getLast().tryAdmit(HEAVY)).isEqualTo(othersAdmit);
+        assertThat(monitor.connections.tryAdmit(HEAVY)).isEqualTo(othersAdmit);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "2000, 5, false",
         "900, 50, false",

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -96,6 +97,32 @@ class CopyIT {
                     .contains("POST /in?db=1&z=2 ", "X-Kept: yes", "X-Trial-value", "body=hi")
                     .doesNotContain(TOKEN, "hidden", "X-Main");
             assertThat(gateway.logEntries()).hasSize(1);
+        }
+    }
+
+    @Test
+    void allEventLoopsTogetherHave256CopiesInFlight() throws IOException {
+        var release = new CountDownLatch(1);
+        try (var a = StubDirector.answering("a");
+                var b = StubDirector.scripted("b", stub -> {
+                    while (stub.request() != null) {
+                        release.await();
+                        stub.ok("b");
+                    }
+                });
+                var gateway = start(options("", "").eventLoops(16), a.port(), b.port())) {
+            for (int i = 0; i < 300; i++) {
+                try (var client = RawClient.connect(gateway.port())) {
+                    post(client, 1);
+                }
+            }
+            ConnectionFaults.await("the copies are in flight", () -> b.openConnections() >= 256);
+            gateway.awaitPeriodicRun();
+            int inFlight = b.openConnections();
+            release.countDown();
+
+            await(gateway, "copied", 300);
+            assertThat(inFlight).isEqualTo(256);
         }
     }
 

@@ -10,8 +10,7 @@ public record RetrySettings(int budgetPercent, int minimumPerSecond) {
             RetrySettings.class,
             Keys.integer("budget_percent", 20, 0, 100).doc("How many retries are allowed for every hundred requests."),
             Keys.integer("minimum_per_second", 10, 0, 10_000)
-                    .doc("How many retries are allowed in each second, however few requests there are."
-                            + " The event loops share them evenly, with at least one each."));
+                    .doc("How many retries are allowed in each second, however few requests there are."));
 
     public static final RetrySettings DEFAULT = KEYS.defaults();
 }

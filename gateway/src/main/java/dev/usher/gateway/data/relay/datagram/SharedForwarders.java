@@ -20,11 +20,12 @@ final class SharedForwarders implements SharedSinks {
     /// Those of an earlier set of Directors, until they have sent what they hold.
     private final List<DatagramForwarder> replaced = new ArrayList<>();
     private List<EndpointHealth> endpoints = List.of();
-    private final WeightedTurns turns = new WeightedTurns();
+    private final WeightedTurns turns;
     private long lastUseNanos;
 
     SharedForwarders(DatagramRelayContext context, DirectorSelector directors) {
         this.directors = directors;
+        this.turns = new WeightedTurns(directors.nextFirstTurn());
         this.context = context;
     }
 

@@ -13,6 +13,7 @@ import dev.usher.gateway.data.relay.http.h1.Http1ConnectionPool;
 import dev.usher.gateway.data.relay.http.h1.Http1DownstreamHandler;
 import dev.usher.gateway.data.relay.http.h2.Http2ConnectionPool;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import io.netty.channel.ChannelHandler;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,8 +28,13 @@ public final class HttpRelay {
     private final Http2EventLoopState http2;
 
     /// @param heldBytesMax how many bytes of one HTTP/2 connection may wait for slow Directors
-    public HttpRelay(Ticker ticker, RandomGenerator random, int heldBytesMax, BodyCopyBudget bodyCopies) {
-        this.loop = new HttpEventLoopState(ticker, random, heldBytesMax, bodyCopies);
+    public HttpRelay(
+            Ticker ticker,
+            RandomGenerator random,
+            int heldBytesMax,
+            BodyCopyBudget bodyCopies,
+            UnfinishedInputBudget unfinishedInput) {
+        this.loop = new HttpEventLoopState(ticker, random, heldBytesMax, bodyCopies, unfinishedInput);
         this.clients = new ClientConnections(loop);
         this.http2 = new Http2EventLoopState(random);
     }

@@ -176,6 +176,11 @@ final class SimulatedRoutes {
         }
 
         @Override
+        public int nextFirstTurn() {
+            return 0;
+        }
+
+        @Override
         public List<EndpointHealth> selectable() {
             return rotation(cluster);
         }

@@ -10,7 +10,6 @@ import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.EndpointOutlierDetector;
-import dev.usher.gateway.data.director.RetryBudget;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.time.Duration;
 import java.util.Objects;
@@ -39,9 +38,8 @@ class DirectorHealthMonitorTest {
                 check,
                 new HealthMonitorDependencies(
                         checks, new ServiceTransports(), () -> {}, time, time, (_, _) -> {}, null));
-        var endpoints = new EndpointOutlierDetector(
-                new ClusterBalancingState(cluster, directorStates, new RetryBudget(cluster.retries(), 1, 0), 0),
-                SampleClusters.HTTP);
+        var endpoints =
+                new EndpointOutlierDetector(new ClusterBalancingState(cluster, directorStates), SampleClusters.HTTP);
         var endpoint = endpoints.endpoint(0);
         while (!endpoints.recordFailure(endpoint, "reset", time.nanos())) {
             assertThat(endpoint.ejection()).isNull();

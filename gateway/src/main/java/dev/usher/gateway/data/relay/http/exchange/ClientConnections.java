@@ -2,18 +2,15 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// The client connections of one event loop, and the exchanges in flight on them. *Confined to one event loop.*
 ///
 /// Timeouts are checked periodically for all connections, so a request needs no timer.
 public final class ClientConnections {
-
-    /// Time between the ends of two WebSockets that need not end at once.
-    private static final long CLOSE_PACE_NANOS = Duration.ofMillis(5).toNanos();
 
     /// An idle connection skips so many checks in a row. It still has to notice a changed listener.
     private static final int RESTING_CHECKS = 9;
@@ -100,12 +97,10 @@ public final class ClientConnections {
     }
 
     /// Closes the WebSockets that match `filter`: slowly, so that their clients do not all reconnect at once.
-    public void closeWebSockets(Predicate<RelayedExchange> filter, RejectionCause cause) {
-        long delayNanos = 0;
+    public void closeWebSockets(Predicate<RelayedExchange> filter, RejectionCause cause, LongSupplier delayNanos) {
         for (var exchange : liveExchanges()) {
-            if (exchange.isWebSocket() && filter.test(exchange)) {
-                exchange.cutAfter(delayNanos, cause);
-                delayNanos += CLOSE_PACE_NANOS;
+            if (exchange.isWebSocket() && filter.test(exchange) && !exchange.isGoingToBeCut(cause)) {
+                exchange.cutAfter(delayNanos.getAsLong(), cause);
             }
         }
     }

@@ -41,12 +41,17 @@ public final class HttpEventLoopState {
     /// Null while bytes cannot be spliced. The thread that binds the first plain listener sets it.
     public volatile @Nullable SocketSplicer splicer;
 
-    public HttpEventLoopState(Ticker ticker, RandomGenerator random, int heldBytesMax, BodyCopyBudget bodyCopies) {
+    public HttpEventLoopState(
+            Ticker ticker,
+            RandomGenerator random,
+            int heldBytesMax,
+            BodyCopyBudget bodyCopies,
+            UnfinishedInputBudget unfinishedInput) {
         this.bodyCopies = bodyCopies;
         this.ticker = ticker;
         this.random = random;
         this.heldBytesMax = heldBytesMax;
-        this.unfinishedInput = new UnfinishedInputBudget(heldBytesMax);
+        this.unfinishedInput = unfinishedInput;
         this.clock = new EventClock(ticker);
     }
 

@@ -322,6 +322,10 @@ public abstract class RelayedExchange {
         checkDeadlines(now);
     }
 
+    boolean isGoingToBeCut(RejectionCause cause) {
+        return summary.cause != null || cutCause == cause;
+    }
+
     /// Leaves the cut to the first [#checkDeadlines] from `atNanos` on.
     protected void scheduleCut(long atNanos, RejectionCause cause) {
         if (cutCause == null || atNanos - cutNanos < 0) {

@@ -1,18 +1,20 @@
 package dev.usher.gateway.data.relay.http.message;
 
-/// Limits the memory that the connections of one event loop hold for TLS handshakes and request heads that are not
-/// complete. Anybody can send those, so they must be refused long before memory is scarce for all. *Confined to one
-/// event loop.*
+import java.util.concurrent.atomic.AtomicLong;
+/// Limits the memory that the connections of the gateway hold for TLS handshakes and request heads that are not
+/// complete. Anybody can send those, so they must be refused long before memory is scarce for all. *Thread-safe,*
+/// though each share is confined to its event loop.
+
 public final class UnfinishedInputBudget {
     public static final String EXHAUSTED = "too many large handshakes or request heads are unfinished";
 
     /// A buffer of this size is never refused; the listener's limit of connections bounds these.
     private static final int FREE_BYTES = 4096;
 
-    private final int bytesMax;
-    private long usedBytes;
+    private final long bytesMax;
+    private final AtomicLong usedBytes = new AtomicLong();
 
-    public UnfinishedInputBudget(int bytesMax) {
+    public UnfinishedInputBudget(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
@@ -26,10 +28,10 @@ public final class UnfinishedInputBudget {
             if (wanted == countedBytes) {
                 return true;
             }
-            long others = usedBytes - countedBytes;
+            long others = usedBytes.addAndGet(wanted - countedBytes) - wanted;
             boolean granted = wanted < countedBytes || others == 0 || others + wanted <= bytesMax;
             countedBytes = granted ? wanted : 0;
-            usedBytes = others + countedBytes;
+            usedBytes.addAndGet(countedBytes - wanted);
             return granted;
         }
 

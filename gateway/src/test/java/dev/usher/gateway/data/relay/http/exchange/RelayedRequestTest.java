@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.data.relay.http.message.BodySink;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -21,8 +22,8 @@ class RelayedRequestTest {
 
     private final AtomicBoolean plentiful = new AtomicBoolean(true);
     private final FakeTicker ticker = new FakeTicker();
-    private final HttpEventLoopState loop =
-            new HttpEventLoopState(ticker, new Random(7), LARGE, new BodyCopyBudget(LARGE, plentiful::get));
+    private final HttpEventLoopState loop = new HttpEventLoopState(
+            ticker, new Random(7), LARGE, new BodyCopyBudget(LARGE, plentiful::get), new UnfinishedInputBudget(LARGE));
     private final List<RelayedRequest> requests = new ArrayList<>();
 
     @AfterEach

@@ -1,0 +1,38 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.foundation.time.Ticker;
+import java.time.Duration;
+
+/// Spaces the ends of streams that need not end at once, so that their Agents do not all reconnect together.
+/// *Thread-safe:* the gateway has one.
+final class ReconnectPace {
+    private static final long STEP_NANOS = Duration.ofMillis(5).toNanos();
+
+    /// Any number of streams is spread over this time, as a drain or a shutdown waits for them.
+    private static final long DELAY_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
+    private final Ticker ticker;
+    private long nextNanos;
+
+    ReconnectPace(Ticker ticker) {
+        this.ticker = ticker;
+        this.nextNanos = ticker.nanos();
+    }
+
+    /// Takes the next turn, and returns the time until then.
+    synchronized long takeTurn() {
+        long nowNanos = ticker.nanos();
+        long delayNanos = Math.max(0, nextNanos - nowNanos) % DELAY_NANOS_MAX;
+        nextNanos = nowNanos + delayNanos + STEP_NANOS;
+        return delayNanos;
+    }
+
+    /// Takes the next turn only if it comes within `time`.
+    synchronized boolean tryTakeTurn(Duration time) {
+        if (nextNanos - ticker.nanos() >= time.toNanos()) {
+            return false;
+        }
+        takeTurn();
+        return true;
+    }
+}
