@@ -77,6 +77,7 @@
     <!-- Several classes run at a time. Those that load the machine, assert times or inspect the whole JVM are @Isolated.
          The longest of the others have @Order(1), so that none is left to run alone. -->
     <tests.parallel>
+      junit.jupiter.extensions.autodetection.enabled = true
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
       junit.jupiter.execution.parallel.mode.classes.default = concurrent

@@ -33,7 +33,7 @@ jobs:
   soak:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 210
     # The tests need root on Debian, network namespaces and containers of their own.
     container:
       image: debian:12

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 public final class GatewayProcess implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-    private static final List<String> JVM_FLAGS = List.of("-Xmx192m", "-Dio.netty.leakDetection.level=advanced");
 
     private final Path folder;
     private final AdminApi adminApi;
@@ -35,8 +34,11 @@ public final class GatewayProcess implements AutoCloseable {
         var arguments = new ArrayList<>(
                 List.of("gateway", folder.resolve("gateway.yaml").toString()));
         arguments.addAll(List.of(options));
+        // The heap with which a gateway would choose that many event loops.
+        var flags = List.of(
+                "-Xmx" + Math.max(192, 32 * SeededEventLoops.count()) + "m", "-Dio.netty.leakDetection.level=advanced");
         this.process = JavaProcess.start(
-                folder.resolve("gateway.log"), JVM_FLAGS, environment, Usher.class, arguments.toArray(String[]::new));
+                folder.resolve("gateway.log"), flags, environment, Usher.class, arguments.toArray(String[]::new));
     }
 
     /// Starts a gateway without waiting until it is ready.
@@ -59,7 +61,7 @@ public final class GatewayProcess implements AutoCloseable {
         int port = ports.findFree();
         TestCertificates.write(folder.resolve("gateway.yaml"), """
                 version: 1
-                gateway: {name: %s, shutdown: %s}
+                gateway: {name: %s, event_loops: %d, shutdown: %s}
                 admin:
                   address: 127.0.0.1:%d
                   api_tokens:
@@ -67,6 +69,7 @@ public final class GatewayProcess implements AutoCloseable {
                 log: {access: {format: json, file: access.json}}
                 %s""".formatted(
                         name,
+                        SeededEventLoops.count(),
                         shutdown,
                         port,
                         token.digest(),

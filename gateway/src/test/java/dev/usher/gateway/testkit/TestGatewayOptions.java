@@ -54,7 +54,7 @@ public final class TestGatewayOptions {
     final List<StubDirector> stubs = new ArrayList<>();
     final List<Director> directors = new ArrayList<>();
     final LeakCountingAllocator allocator;
-    int eventLoops = 1;
+    int eventLoops = SeededEventLoops.count();
     boolean epoll = Epoll.isAvailable();
     int connectionsPerDirector = 1024;
     boolean directorsUp = true;

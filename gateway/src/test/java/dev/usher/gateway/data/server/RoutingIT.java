@@ -371,7 +371,7 @@ class RoutingIT {
         ConnectionFaults.await(
                 "the fallback is left",
                 () -> gateway.metrics().lines().anyMatch(line -> line.matches("usher_fallback_active.* 0.0")));
-        gateway.awaitReauthorised();
+        gateway.awaitPeriodicRun();
     }
 
     private static void assignToStandby(TestGateway gateway) {

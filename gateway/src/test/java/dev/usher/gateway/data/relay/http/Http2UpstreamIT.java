@@ -148,7 +148,7 @@ class Http2UpstreamIT {
 
     @Test
     void clientsShareAConnection() throws IOException {
-        try (var gateway = oneDirector().start();
+        try (var gateway = oneDirector().eventLoops(1).start();
                 var client = RawHttp2Connection.connect(gateway.port());
                 var other = RawClient.connect(gateway.port())) {
             client.request(1, "GET", "/1", true).request(3, "GET", "/2", true);
@@ -361,7 +361,7 @@ class Http2UpstreamIT {
     @Test
     void aClientThatDoesNotReadDelaysNoOther() throws IOException {
         var piece = "x".repeat(16 * 1024);
-        try (var gateway = oneDirector().start();
+        try (var gateway = oneDirector().eventLoops(1).start();
                 var slow = RawHttp2Connection.connect(gateway.port());
                 var client = RawHttp2Connection.connect(gateway.port())) {
             slow.request(1, "GET", "/", true);

@@ -31,6 +31,7 @@ class SharedConnectionIT {
     private final TestGateway gateway = TestGatewayOptions.with()
             .director("one", director.getLocalPort())
             .service(Protocol.H2C, null)
+            .eventLoops(1)
             .start();
     private final RawClient bystander =
             RawClient.connectFrom("127.0.0.2", gateway.port()).send(REQUEST);

@@ -63,7 +63,7 @@ class ReadBatchingIT {
     @ParameterizedTest
     @ValueSource(strings = {"http", "tcp"})
     void aClientThatSendsAfterEachResponseEndsThePauses(String protocol) throws IOException {
-        var options = TestGatewayOptions.with(StubDirector.answering("one"));
+        var options = TestGatewayOptions.with(StubDirector.answering("one")).eventLoops(1);
         try (var gateway = (protocol.equals("tcp") ? options.listener("protocol: tcp") : options).start();
                 var client = RawClient.connect(gateway.port())) {
             gateway.runOnEventLoop(this::beginPausing);
@@ -81,6 +81,7 @@ class ReadBatchingIT {
     @ValueSource(strings = {"receive_buffer: 64KiB", "receive_buffer: 1MiB", "batch_delay: 0s"})
     void aUdpListenerWhoseDatagramsMustNotWaitEndsThePauses(String setting) throws IOException {
         try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
+                        .eventLoops(1)
                         .listener("protocol: udp, timeouts: {queue: 100ms}, " + setting)
                         .start();
                 var device = new DatagramSocket()) {
@@ -94,6 +95,7 @@ class ReadBatchingIT {
     void aReplayEndsThePauses(@TempDir Path dataDir) throws IOException {
         try (var director = new SocketDirector("a");
                 var gateway = TestGatewayOptions.with()
+                        .eventLoops(1)
                         .directors(director)
                         .listener("protocol: tcp, framing: auto, spool: {size: 1MiB}")
                         .dataDir(dataDir)

@@ -115,7 +115,7 @@ class TraceFailuresIT {
 
     @Test
     void aDirectorThatClosesAReusedConnectionKeepsItsTraces() {
-        try (var gateway = start("", samplers.all)) {
+        try (var gateway = options("", samplers.all).eventLoops(1).start()) {
             samplers.export(gateway, PROTOBUF, export);
             var before = odd.traces();
             samplers.forget();
@@ -319,11 +319,14 @@ class TraceFailuresIT {
 
     /// @param spare the cluster of the fallback; empty for none
     private TestGateway start(String spare, List<Samplers.Sampler> directors) {
+        return options(spare, directors).start();
+    }
+
+    private TestGatewayOptions options(String spare, List<Samplers.Sampler> directors) {
         return TestGatewayOptions.withPooledBuffers()
                 .ticker(time)
                 .listener("target: {cluster: eu-west" + (spare.isEmpty() ? "}" : ", fallback: {cluster: spare}}"))
                 .clusters("[{name: eu-west, directors: %s, %s}, %s]"
-                        .formatted(Samplers.addresses(directors), TraceSplitIT.BALANCING, spare))
-                .start();
+                        .formatted(Samplers.addresses(directors), TraceSplitIT.BALANCING, spare));
     }
 }
