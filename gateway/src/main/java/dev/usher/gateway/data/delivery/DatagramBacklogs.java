@@ -7,7 +7,7 @@ import dev.usher.gateway.data.count.TrafficCounter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the backlogs of one UDP socket, copy or replay share: their policy, their room in memory, their pace, and the
+/// What the backlogs of one UDP socket, copy or replay share: their policy, their room in memory, their turns, and the
 /// current round of reading, at whose end each sends what it has got. *Confined to one event loop.*
 public final class DatagramBacklogs {
     /// One backlog that waits may take this part of the room that all have.
@@ -42,7 +42,7 @@ public final class DatagramBacklogs {
         this.loop = loop;
         this.unread = unread;
         this.heap = policy.heap.new Share();
-        this.turns = new PacedTurns(loop.timers, loop.ticker, loop::handle);
+        this.turns = new PacedTurns(policy.pace, loop.timers, loop.ticker, loop::handle);
     }
 
     /// Further backlogs for the same Directors, so that a failure which either notices holds for both. They

@@ -2,17 +2,14 @@ package dev.usher.gateway.data.delivery;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A part of the heap that the datagrams of all UDP sockets share. *Thread-safe.*
+/// A part of the heap that the waiting datagrams of all UDP sockets share. *Thread-safe.*
 final class DatagramHeapBudget {
-    /// For those that wait. Their arrays grow by doubling, so they may take twice as much.
+    /// For originals. Their arrays grow by doubling, so they may take twice as much.
     static final DatagramHeapBudget WAITING =
             new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 8);
     /// For copies that wait, so that a stuck copy takes no room from originals.
     static final DatagramHeapBudget COPIES =
             new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 32);
-    /// For [SentDatagrams].
-    static final DatagramHeapBudget SENT =
-            new DatagramHeapBudget(Runtime.getRuntime().maxMemory() / 16);
 
     /// Each socket may use this much, whatever the others hold: two of the largest datagrams.
     static final int RESERVED_BYTES = 128 << 10;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class DatagramPolicy {
     final boolean replays;
     final DatagramHeapBudget heap;
+    final BacklogPace pace;
     final Overflows overflows;
     final BiFunction<TrafficCounter, DirectorSelector, UnreadCopies> copies;
 
@@ -25,33 +26,41 @@ public final class DatagramPolicy {
     DatagramPolicy(
             boolean replays,
             DatagramHeapBudget heap,
+            BacklogPace pace,
             Overflows overflows,
             BiFunction<TrafficCounter, DirectorSelector, UnreadCopies> copies) {
         this.replays = replays;
         this.heap = heap;
+        this.pace = pace;
         this.overflows = overflows;
         this.copies = copies;
     }
 
     /// @param spool null if the listener has none
-    public static DatagramPolicy ofListener(UdpListenerSettings settings, @Nullable Spool spool, Ticker ticker) {
+    public static DatagramPolicy ofListener(
+            UdpListenerSettings settings,
+            @Nullable Spool spool,
+            Ticker ticker,
+            BacklogPace pace,
+            SentDatagramBudget inDoubt) {
         var timeout = settings.queueTimeout();
         if (spool == null) {
-            return dropping(DatagramHeapBudget.WAITING, new Overflow.Drop(timeout, timeout));
+            return dropping(DatagramHeapBudget.WAITING, pace, new Overflow.Drop(timeout, timeout));
         }
         return new DatagramPolicy(
                 false,
                 DatagramHeapBudget.WAITING,
+                pace,
                 source -> new SpoolOverflow(spool, source, SpoolTurn.ALONE, timeout),
-                new SentDatagrams(spool, settings.queueBytes(), ticker)::newCopies);
+                new SentDatagrams(spool, inDoubt, settings.queueBytes(), ticker)::newCopies);
     }
 
     /// Copies do not wait for a Director to return.
-    public static DatagramPolicy ofCopy(UdpListenerSettings settings) {
-        return dropping(DatagramHeapBudget.COPIES, new Overflow.Drop(settings.queueTimeout(), Duration.ZERO));
+    public static DatagramPolicy ofCopy(UdpListenerSettings settings, BacklogPace pace) {
+        return dropping(DatagramHeapBudget.COPIES, pace, new Overflow.Drop(settings.queueTimeout(), Duration.ZERO));
     }
 
-    private static DatagramPolicy dropping(DatagramHeapBudget heap, Overflow overflow) {
-        return new DatagramPolicy(false, heap, _ -> overflow, (_, _) -> UnreadCopies.NONE);
+    private static DatagramPolicy dropping(DatagramHeapBudget heap, BacklogPace pace, Overflow overflow) {
+        return new DatagramPolicy(false, heap, pace, _ -> overflow, (_, _) -> UnreadCopies.NONE);
     }
 }

@@ -68,8 +68,8 @@ public final class DatagramReplay extends Replay {
     public DatagramReplay(SpoolReader reader, DatagramBacklogs live, Function<DatagramBacklogs, Sessions> sessions) {
         super(reader, live.loop.ticker);
         this.unread = new ReplayedDatagrams(live.loop, this::rewind);
-        this.backlogs = live.beside(
-                new DatagramPolicy(true, DatagramHeapBudget.WAITING, _ -> overflow, (_, _) -> unread.newCopies()));
+        this.backlogs = live.beside(new DatagramPolicy(
+                true, DatagramHeapBudget.WAITING, new BacklogPace(), _ -> overflow, (_, _) -> unread.newCopies()));
         this.sessions = sessions.apply(backlogs);
         this.allUpNanos = ticker.nanos();
         this.pace = new ReplayPace(reader.queue.appendedMessages(), allUpNanos);

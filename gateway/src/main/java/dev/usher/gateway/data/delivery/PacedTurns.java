@@ -2,15 +2,14 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the queues that have waited for a Director send in turns, together at one [ReplayPace], as a burst would
-/// overflow the Director's receive buffer. Has one entry for each such sender, and a timer only while it has any.
-/// *Confined to one event loop.*
+/// Lets the queues of one socket that have waited for a Director send in turns, at the listener's [BacklogPace], as a
+/// burst would overflow the Director's receive buffer. Has one entry for each such sender, and a timer only while it
+/// has any. *Confined to one event loop.*
 final class PacedTurns {
     /// A full queue sends so many at a time ahead of the pace, rather than drop any.
     private static final int OVERFLOW_DATAGRAMS = 32;
@@ -19,13 +18,12 @@ final class PacedTurns {
     private final Ticker ticker;
     private final Executor handler;
     private final SequencedSet<Sender> turns = new LinkedHashSet<>();
-    /// Null while no timer runs.
-    private @Nullable ReplayPace pace;
+    private final BacklogPace pace;
 
+    private boolean timerRuns;
     private @Nullable Sender inTurn;
-    private long datagrams;
-    private long spanNanos;
-    private long appended;
+    /// What is left of the current step.
+    private int credit;
 
     /// The owner of a queue.
     interface Sender {
@@ -36,7 +34,8 @@ final class PacedTurns {
     }
 
     /// @param handler runs a step at once, as an event of the relay
-    PacedTurns(Timers timers, Ticker ticker, Executor handler) {
+    PacedTurns(BacklogPace pace, Timers timers, Ticker ticker, Executor handler) {
+        this.pace = pace;
         this.timers = timers;
         this.ticker = ticker;
         this.handler = handler;
@@ -44,13 +43,13 @@ final class PacedTurns {
 
     /// Gives `sender`, which has a Director now, its turns until [#remove].
     void add(Sender sender, int queued, long waitedNanos) {
-        if (turns.add(sender)) {
-            datagrams += queued;
-            spanNanos = Math.max(spanNanos, waitedNanos);
+        if (!timerRuns) {
+            timerRuns = true;
+            pace.join(ticker);
+            scheduleStep();
         }
-        if (pace == null) {
-            pace = new ReplayPace(appended, ticker.nanos());
-            scheduleStep(pace);
+        if (turns.add(sender)) {
+            pace.add(queued, waitedNanos);
         }
     }
 
@@ -60,39 +59,37 @@ final class PacedTurns {
 
     /// Counts a new datagram behind those that have waited.
     void onAppended() {
-        appended++;
+        pace.onAppended();
     }
 
     /// How many datagrams `sender` may send now.
     int allowance(Sender sender, boolean full) {
-        int available = pace != null && sender.equals(inTurn) ? pace.available() : 0;
+        int available = sender.equals(inTurn) ? credit : 0;
         return full ? Math.max(available, OVERFLOW_DATAGRAMS) : available;
     }
 
     void onSent(Sender sender, int sent) {
-        if (pace != null && sender.equals(inTurn)) {
-            pace.take(Math.min(sent, pace.available()));
+        if (sender.equals(inTurn)) {
+            credit -= Math.min(sent, credit);
         }
     }
 
-    private void scheduleStep(ReplayPace current) {
+    private void scheduleStep() {
         timers.after(ReplayPace.STEP, () -> {
-            handler.execute(() -> step(current));
+            handler.execute(this::step);
             inTurn = null;
             if (turns.isEmpty()) {
-                pace = null;
-                datagrams = 0;
-                spanNanos = 0;
+                timerRuns = false;
+                pace.leave();
             } else {
-                scheduleStep(current);
+                scheduleStep();
             }
         });
     }
 
-    private void step(ReplayPace current) {
-        current.observe(datagrams, Duration.ofNanos(spanNanos).toMillis(), appended, ticker.nanos());
-        current.refill(null, appended, ticker.nanos());
-        for (int left = turns.size(); left > 0 && !turns.isEmpty() && current.available() > 0; left--) {
+    private void step() {
+        credit = pace.takeAll(ticker);
+        for (int left = turns.size(); left > 0 && !turns.isEmpty() && credit > 0; left--) {
             var sender = turns.getFirst();
             turns.addLast(sender);
             inTurn = sender;
@@ -100,6 +97,9 @@ final class PacedTurns {
             if (!sender.isWritable()) {
                 turns.remove(sender);
             }
+        }
+        if (credit > 0) {
+            pace.giveBack(credit);
         }
     }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Says how many datagrams of a backlog, spooled or in memory, may be sent now. UDP has no back-pressure, so the only
-/// sign of what Directors can take is what Devices have sent. *Confined to one event loop.*
+/// sign of what Directors can take is what Devices have sent. *Not thread-safe.*
 final class ReplayPace {
     /// How often a sender asks.
     static final Duration STEP = Duration.ofMillis(1);
@@ -76,7 +76,7 @@ final class ReplayPace {
         return (int) credit;
     }
 
-    /// @param datagrams at most [#available]
+    /// @param datagrams at most [#available]; negative to give unused ones back
     void take(int datagrams) {
         credit -= datagrams;
     }

@@ -20,16 +20,24 @@ final class SentDatagrams {
     /// Most of them are duplicates, which must leave the spool room for new datagrams.
     private static final int SPOOL_SHARE = 4;
 
-    private static final int FORGET_BYTES = 16 << 10;
+    /// It forgets this part of its limit at a time, so that it seldom has to search for the oldest.
+    private static final int FORGET_SHARE = 1024;
+
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    private static final SentDatagramBudget HEAP = new SentDatagramBudget();
 
     private final Set<OfDirector> filled = new LinkedHashSet<>();
-    private final DatagramHeapBudget.Share heap = DatagramHeapBudget.SENT.new Share();
+    private final SentDatagramBudget.Share heap = HEAP.new Share();
+    private final SentDatagramBudget.Share ofSpool;
     private final Spool spool;
     private final Ticker ticker;
     private final long bytesMax;
     private long bytes;
+    /// What all sockets together may keep, by the size that the spool had at the last datagram.
+    private long spoolRoomBytes;
 
-    SentDatagrams(Spool spool, int queueBytes, Ticker ticker) {
+    SentDatagrams(Spool spool, SentDatagramBudget ofListener, int queueBytes, Ticker ticker) {
+        this.ofSpool = ofListener.new Share();
         this.spool = spool;
         this.ticker = ticker;
         this.bytesMax = (long) QUEUES * queueBytes;
@@ -55,11 +63,17 @@ final class SentDatagrams {
         @Override
         public void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
             log.add(queue.copyFirst(count, ticker.epochMillis()), templates.get(), step);
+            spoolRoomBytes = queues.of(directors).sizeBytes() / SPOOL_SHARE;
             recount();
-            long wanted = Math.min(bytesMax, queues.of(directors).sizeBytes() / SPOOL_SHARE);
-            while (bytes > heap.limit(wanted)) {
+            trim();
+        }
+
+        @Override
+        public void trim() {
+            long limit = Math.min(bytesMax, Math.min(ofSpool.limit(spoolRoomBytes), heap.limit(HEAP_BYTES)));
+            while (bytes > limit) {
                 Collections.min(filled, Comparator.comparingLong(OfDirector::stepsLeft))
-                        .forgetOldest();
+                        .forgetOldest(limit / FORGET_SHARE);
             }
         }
 
@@ -67,9 +81,9 @@ final class SentDatagrams {
             return log.firstStamp() - firstStepInDoubt;
         }
 
-        private void forgetOldest() {
+        private void forgetOldest(long wantedBytes) {
             long stamp = log.firstStamp();
-            while (!log.isEmpty() && log.firstStamp() == stamp && countedBytes - log.bytes() < FORGET_BYTES) {
+            while (!log.isEmpty() && log.firstStamp() == stamp && countedBytes - log.bytes() <= wantedBytes) {
                 log.forgetFirst();
             }
             recount();
@@ -106,7 +120,8 @@ final class SentDatagrams {
             }
             bytes += log.bytes() - countedBytes;
             countedBytes = log.bytes();
-            heap.setUsed(bytes);
+            heap.setUsed(bytes, HEAP_BYTES);
+            ofSpool.setUsed(bytes, spoolRoomBytes);
         }
     }
 }

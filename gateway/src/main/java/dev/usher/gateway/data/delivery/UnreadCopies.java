@@ -17,6 +17,9 @@ interface UnreadCopies {
     /// The Director is taken to have read what was added before `step`.
     default void forgetBefore(long step) {}
 
+    /// Gives up the room that other sockets have claimed meanwhile.
+    default void trim() {}
+
     /// Has its messages sent again, as their Director has failed, and returns their number.
     default long sendAgain() {
         return 0;

@@ -162,6 +162,7 @@ public final class UnreadLedger {
         }
 
         private State advance(long passedNanos) {
+            copies.trim();
             // This is read before the health, which another thread may change, so that no failure looks like a drain.
             boolean selectable = peers.isSelectable(endpoint);
             if (!isHealthy()) {

@@ -20,6 +20,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramCopy;
 import dev.usher.gateway.data.relay.datagram.DatagramDrop;
 import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
     private final AuthenticatedExchange original;
     private final ServiceDirectorSelector selector;
     private final int filesPerSession;
-    private int sessions;
+    private final AtomicInteger sessions;
 
     /// @param routed any source that is copied to this target
     UdpCopyQueue(CopyQueue.Key key, OpenFileBudget openFiles, DatagramRelayContext context, RoutedExchange routed) {
@@ -40,8 +41,9 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         this.selector = new ServiceDirectorSelector(
                 state.clusters, original, listener.settings().protocol(), listener::mayUseDirectors);
         this.filesPerSession = openFiles.filesOf(listener);
-        this.relay = new DatagramRelay(
-                context.forCopy(target, this, counters, listener.meters.templatesOfCopies(target.to())));
+        var ofCopy = context.forCopy(target, this, counters, listener.meters.templatesOfCopies(target.to()));
+        this.sessions = ofCopy.group.copySessions;
+        this.relay = new DatagramRelay(ofCopy);
     }
 
     @Override
@@ -115,18 +117,18 @@ final class UdpCopyQueue extends CopyQueue implements DatagramCopy, DatagramCall
         if (isNearlyFull(source) || !openFiles.tryTakeSpare(filesPerSession)) {
             return RejectionCause.CONNECTION_LIMIT;
         }
-        sessions++;
+        sessions.incrementAndGet();
         return null;
     }
 
     @Override
     public boolean isNearlyFull(IpAddress source) {
-        return sessions >= listener.settings().limits().connections();
+        return sessions.get() >= listener.settings().limits().connections();
     }
 
     @Override
     public void removeSession(IpAddress source) {
-        sessions--;
+        sessions.decrementAndGet();
         openFiles.release(filesPerSession);
     }
 

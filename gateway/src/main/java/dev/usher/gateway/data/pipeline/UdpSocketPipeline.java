@@ -39,6 +39,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
+import dev.usher.gateway.data.relay.datagram.UdpSocketGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
@@ -79,7 +80,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     private @Nullable SpoolReplays replays;
     private boolean finishing;
 
-    public UdpSocketPipeline(ListenerContext listener, EventLoopState state, OpenFileBudget openFiles, UdpSocket socket)
+    public UdpSocketPipeline(
+            ListenerContext listener,
+            EventLoopState state,
+            OpenFileBudget openFiles,
+            UdpSocket socket,
+            UdpSocketGroup group)
             throws IOException {
         this.listener = listener;
         this.authoriser = new Authoriser(listener, state, null);
@@ -91,11 +97,11 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
         var meters = listener.meters;
         var settings = (UdpListenerSettings) listener.settings().protocol();
         var backlogs = new DatagramBacklogs(
-                DatagramPolicy.ofListener(settings, listener.spool, listener.ticker),
+                DatagramPolicy.ofListener(settings, listener.spool, listener.ticker, group.pace, group.inDoubt),
                 settings.queueBytes(),
                 meters.messages(),
                 new DeliveryLoop(listener.ticker, Timers.on(state.eventLoop), this::onInternalError));
-        var binding = new DatagramRelayContext.Binding(listener.settings(), socket, state.eventLoop);
+        var binding = new DatagramRelayContext.Binding(listener.settings(), socket, state.eventLoop, group);
         var context = new DatagramRelayContext(binding, settings, backlogs, this, meters.datagrams());
         this.relay = new DatagramRelay(context);
         this.copies = new CopyQueues<>(
@@ -187,9 +193,12 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
             openFiles.warnOfShortage(listener);
             return RejectionCause.CONNECTION_LIMIT;
         }
-        listener.limiter.add(source);
-        openFiles.take(filesPerSession);
-        return null;
+        // Several sockets may have seen the last place. Datagrams beyond the limits never get to this lock.
+        synchronized (listener.limiter) {
+            limit = listener.limiter.tryAdd(source);
+        }
+        openFiles.take(limit == null ? filesPerSession : 0);
+        return limit;
     }
 
     @Override

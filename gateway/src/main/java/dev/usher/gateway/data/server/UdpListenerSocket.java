@@ -12,6 +12,7 @@ import dev.usher.gateway.data.relay.datagram.MessageVector;
 import dev.usher.gateway.data.relay.datagram.PortableUdpSocket;
 import dev.usher.gateway.data.relay.datagram.SourceSteering;
 import dev.usher.gateway.data.relay.datagram.UdpSocket;
+import dev.usher.gateway.data.relay.datagram.UdpSocketGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.internal.PlatformDependent;
@@ -55,9 +56,10 @@ final class UdpListenerSocket implements ListenerSocket {
         this.port = sockets.getFirst().localAddress().getPort();
         this.grantedBytes = sockets.getFirst().grantedReceiveBufferBytes();
         var states = resources.states;
+        var group = new UdpSocketGroup();
         for (var socket : sockets) {
             pipelines.add(new UdpSocketPipeline(
-                    listener, states.get(pipelines.size() % states.size()), resources.openFiles, socket));
+                    listener, states.get(pipelines.size() % states.size()), resources.openFiles, socket, group));
         }
     }
 

@@ -15,7 +15,6 @@ import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// Relays what one socket of a UDP listener receives: reads a round of datagrams, queues each by its session, then
 /// sends each queue at once. *Confined to one event loop,* except the constructor.
 public final class DatagramRelay {
-    private static final long REBALANCE_NANOS = Duration.ofSeconds(1).toNanos();
-
     private final DatagramRelayContext context;
 
     private final SessionTable sessions;
@@ -231,11 +228,11 @@ public final class DatagramRelay {
 
     private void rebalance() {
         if (context.settings.session() == SessionMode.SOURCE
-                && context.loop.nowNanos() - lastRebalanceNanos >= REBALANCE_NANOS) {
+                && context.loop.nowNanos() - lastRebalanceNanos >= SessionBalance.STEP_NANOS) {
             lastRebalanceNanos = context.loop.nowNanos();
             sessionsByRoute().forEach((directors, routed) -> {
                 if (directors.routed().cluster().rebalance().automatic()) {
-                    SessionRebalancer.step(routed, directors.selectable(), directors);
+                    SessionRebalancer.step(routed, directors, context.group.balance, lastRebalanceNanos);
                 }
             });
         }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// What the sessions of one listening socket share, or those of its copy or its replay. *Confined to one event loop,*
 /// except the constructor.
 public final class DatagramRelayContext {
+    public final UdpSocketGroup group;
+
     final ListenerSettings listener;
     final UdpListenerSettings settings;
     final UdpSocket socket;
@@ -35,7 +37,6 @@ public final class DatagramRelayContext {
     final DatagramCounters counters;
     final DatagramReader reader;
     final DatagramWriter writer;
-    final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
 
     /// Sockets that nothing is sent by any more, and whose Directors may still be busy with what they got.
     final Set<DirectorSocket> retiring = new LinkedHashSet<>();
@@ -52,7 +53,7 @@ public final class DatagramRelayContext {
     TapPoint wantingTap;
 
     /// A socket of a listener, and the event loop that reads it.
-    public record Binding(ListenerSettings listener, UdpSocket socket, EventLoop eventLoop) {}
+    public record Binding(ListenerSettings listener, UdpSocket socket, EventLoop eventLoop, UdpSocketGroup group) {}
 
     public DatagramRelayContext(
             Binding binding,
@@ -62,6 +63,7 @@ public final class DatagramRelayContext {
             DatagramCounters counters) {
         this.listener = binding.listener;
         this.socket = binding.socket;
+        this.group = binding.group;
         this.eventLoop = binding.eventLoop;
         this.settings = settings;
         this.port = socket.localAddress().getPort();
@@ -76,15 +78,18 @@ public final class DatagramRelayContext {
 
     /// A context with sockets and a template cache of its own.
     DatagramRelayContext forReplay(DatagramBacklogs ofReplay) {
-        return new DatagramRelayContext(binding(), settings, ofReplay, callbacks, new DatagramCounters());
+        return new DatagramRelayContext(
+                binding(new UdpSocketGroup()), settings, ofReplay, callbacks, new DatagramCounters());
     }
 
     /// The same for a copy, which has its own counters too.
     public DatagramRelayContext forCopy(
             CopyTarget target, DatagramCallbacks ofCopy, ListenerCounts copies, DatagramCounters templates) {
         var copied = settings.forCopy(target);
-        var dropping = new DatagramBacklogs(DatagramPolicy.ofCopy(copied), copied.queueBytes(), copies, loop);
-        return new DatagramRelayContext(binding(), copied, dropping, ofCopy, templates);
+        var ofTarget = group.ofCopy(target);
+        var dropping =
+                new DatagramBacklogs(DatagramPolicy.ofCopy(copied, ofTarget.pace), copied.queueBytes(), copies, loop);
+        return new DatagramRelayContext(binding(ofTarget), copied, dropping, ofCopy, templates);
     }
 
     void findTaps() {
@@ -98,8 +103,8 @@ public final class DatagramRelayContext {
         }
     }
 
-    private Binding binding() {
-        return new Binding(listener, socket, eventLoop);
+    private Binding binding(UdpSocketGroup other) {
+        return new Binding(listener, socket, eventLoop, other);
     }
 
     /// Closes the retiring sockets whose Directors have had their time, and settles what Directors have got.

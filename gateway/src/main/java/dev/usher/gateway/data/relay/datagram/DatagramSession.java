@@ -21,6 +21,7 @@ import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.flow.FlowHeader;
 import io.netty.buffer.ByteBuf;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An authorised source: adds its address to its datagrams, counts them, and relays replies. *Confined to one event
@@ -54,6 +55,9 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
 
     private DirectorSelector directors;
     private @Nullable DirectorName director;
+    /// Where the [SessionBalance] counts it.
+    private @Nullable EndpointHealth countedAt;
+
     private boolean established;
     private boolean optionsSuperseded;
     private long lastNanos;
@@ -309,9 +313,41 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
             context.counters.moves.increment();
         }
         director = endpoint.director().name();
+        recount();
         account.routeTo(directors.routed().cluster().name(), director);
         if (templates != null) {
             templates.request();
+        }
+    }
+
+    /// The endpoint that rebalancing could move it from, or null. An exporter moves as a whole, so one session stands
+    /// for it.
+    @Nullable
+    EndpointHealth movableTarget() {
+        return forwarder == null || exporter != null && !exporter.isLatest(this) ? null : forwarder.target();
+    }
+
+    void moveTo(EndpointHealth endpoint) {
+        Objects.requireNonNull(forwarder).moveTo(endpoint);
+        recount();
+    }
+
+    /// Brings the [SessionBalance] up to date. Exporters with templates follow their hash, and do not count.
+    void recount() {
+        countAt(hasTemplates() ? null : movableTarget());
+    }
+
+    /// Stands for its exporter in the [SessionBalance] from now on, in place of `other`.
+    void takeCountOf(DatagramSession other) {
+        countAt(null);
+        countedAt = other.countedAt;
+        other.countedAt = null;
+    }
+
+    private void countAt(@Nullable EndpointHealth endpoint) {
+        if (!Objects.equals(endpoint, countedAt)) {
+            context.group.balance.recount(countedAt, endpoint);
+            countedAt = endpoint;
         }
     }
 
@@ -354,6 +390,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
         if (exporter != null) {
             exporter.remove(this);
         }
+        countAt(null);
         account.release();
     }
 

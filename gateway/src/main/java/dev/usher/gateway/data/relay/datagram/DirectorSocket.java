@@ -169,7 +169,7 @@ final class DirectorSocket {
     private void onUnreachable(int result) {
         endpoint().recordRefusedDatagram();
         close(true);
-        if (context.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.loop.nowNanos())) {
+        if (context.group.icmpErrors.shouldEject(endpoint(), owner.directors(), openedNanos, context.loop.nowNanos())) {
             context.callbacks.onUnreachable(
                     endpoint(),
                     result == -LinuxConstants.ECONNREFUSED ? "UDP port unreachable" : "no route to the host");

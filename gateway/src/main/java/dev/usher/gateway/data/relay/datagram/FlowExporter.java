@@ -74,6 +74,9 @@ final class FlowExporter {
             if (latest != null && hasTemplates()) {
                 forwarder(latest).backlog.flushAtOnce();
             }
+            if (latest != null) {
+                session.takeCountOf(latest);
+            }
             latest = session;
             sessions.addLast(session);
         }

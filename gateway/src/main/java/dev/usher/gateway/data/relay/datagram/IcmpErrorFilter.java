@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /// Decides whether an ICMP error, which anybody can forge, ejects an endpoint. The last selectable one is ejected only
-/// when a socket that was opened after the first error, and so has a new port, gets one too. *Confined to one event
-/// loop.*
+/// when a socket that was opened after the first error, and so has a new port, gets one too. *Thread-safe:*
+/// synchronized.
 final class IcmpErrorFilter {
     private static final long CONFIRM_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -18,9 +18,10 @@ final class IcmpErrorFilter {
 
     /// @param openedNanos when the socket that got the error was opened
     boolean shouldEject(EndpointHealth endpoint, DirectorSelector directors, long openedNanos, long nowNanos) {
-        if (!directors.selectable().equals(List.of(endpoint))) {
-            return true;
-        }
+        return !directors.selectable().equals(List.of(endpoint)) || isConfirmed(endpoint, openedNanos, nowNanos);
+    }
+
+    private synchronized boolean isConfirmed(EndpointHealth endpoint, long openedNanos, long nowNanos) {
         spared.values().removeIf(nanos -> nowNanos - nanos >= CONFIRM_NANOS);
         var sparedNanos = spared.putIfAbsent(endpoint, nowNanos);
         return sparedNanos != null && openedNanos - sparedNanos >= 0;

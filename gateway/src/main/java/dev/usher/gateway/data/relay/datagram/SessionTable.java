@@ -2,7 +2,6 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,10 +24,15 @@ final class SessionTable {
     /// Oldest first.
     private final SequencedSet<DatagramSession> provisional = new LinkedHashSet<>();
 
-    private final Map<IpAddress, SequencedSet<DatagramSession>> provisionalBySource = new HashMap<>();
+    /// Null if sources beyond the limits share sockets, so that no session has to give way.
+    private final SessionPlaces.@Nullable OfSocket places;
 
     SessionTable(DatagramRelayContext context) {
         this.context = context;
+        var limits = context.callbacks;
+        this.places = context.settings.allowsSharedSockets()
+                ? null
+                : context.group.places.new OfSocket(limits::tryAddSession, limits::removeSession);
     }
 
     /// The session that a datagram has just arrived for, or null.
@@ -39,7 +43,10 @@ final class SessionTable {
                 && !session.isEstablished()
                 && context.loop.nowNanos() - session.startNanos >= ESTABLISHED_NANOS) {
             session.markEstablished();
-            removeProvisional(session);
+            provisional.remove(session);
+            if (places != null) {
+                places.endProvisional(key);
+            }
         }
         return session;
     }
@@ -49,28 +56,34 @@ final class SessionTable {
     /// @return null, or the limit that is reached
     @Nullable
     RejectionCause reserve(SessionKey key) {
-        var limit = context.callbacks.tryAddSession(key.source());
-        if (limit == null || context.settings.allowsSharedSockets()) {
-            return limit;
+        if (places == null) {
+            return context.callbacks.tryAddSession(key.source());
         }
-        var candidates = limit == RejectionCause.SOURCE_LIMIT ? provisionalBySource.get(key.source()) : provisional;
-        if (candidates == null || candidates.isEmpty()) {
-            return limit;
-        }
-        var oldest = candidates.getFirst();
-        if (oldest.forwarder != null) {
-            oldest.forwarder.backlog.flush();
-        }
-        end(oldest, limit);
-        return context.callbacks.tryAddSession(key.source());
+        var limit = places.take(key);
+        endDisplaced(places);
+        return limit;
     }
 
-    /// Ends silent provisional sessions while a limit is nearly reached. The limits are those of all sockets of the
-    /// listener, and the other sockets cannot make these sessions give way.
+    private void endDisplaced(SessionPlaces.OfSocket own) {
+        for (var displaced : own.displaced()) {
+            var session = sessions.get(displaced.key());
+            // Another socket can displace a session before it is added.
+            if (session != null) {
+                if (session.forwarder != null) {
+                    session.forwarder.backlog.flush();
+                }
+                end(session, displaced.limit());
+            }
+        }
+    }
+
+    /// Ends the sessions that have given way to those of other sockets, and silent provisional ones while a limit is
+    /// nearly reached.
     void makeRoom() {
-        if (context.settings.allowsSharedSockets()) {
+        if (places == null) {
             return;
         }
+        endDisplaced(places);
         for (var session : List.copyOf(provisional)) {
             if (session.idleNanos() >= SILENT_NANOS
                     && !session.isBusy()
@@ -80,28 +93,21 @@ final class SessionTable {
         }
     }
 
-    private void removeProvisional(DatagramSession session) {
-        provisional.remove(session);
-        provisionalBySource.computeIfPresent(session.key.source(), (_, ofSource) -> {
-            ofSource.remove(session);
-            return ofSource.isEmpty() ? null : ofSource;
-        });
-    }
-
     void add(DatagramSession session) {
         sessions.put(session.key, session);
         provisional.add(session);
-        provisionalBySource
-                .computeIfAbsent(session.key.source(), _ -> new LinkedHashSet<>())
-                .add(session);
         countSessions(1);
     }
 
     /// @param cause null for a normal end
     void end(DatagramSession session, @Nullable RejectionCause cause) {
         sessions.remove(session.key);
-        removeProvisional(session);
-        context.callbacks.removeSession(session.key.source());
+        provisional.remove(session);
+        if (places == null) {
+            context.callbacks.removeSession(session.key.source());
+        } else {
+            places.release(session.key);
+        }
         session.end(cause);
         if (session.forwarder != null) {
             context.callbacks.onSessionEnded(session.summary(cause));

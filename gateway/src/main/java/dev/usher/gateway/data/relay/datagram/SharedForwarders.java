@@ -32,11 +32,11 @@ final class SharedForwarders implements SharedSinks {
     /// With `session: none` each in turn, by their weights; else the same for a source while the Directors stay.
     @Override
     public DatagramForwarder sinkFor(IpAddress source) {
-        int hash = context.settings.session() == SessionMode.NONE ? turns.next() : source.hashCode();
         if (active.isEmpty()) {
             assign(directors.selectable());
         }
         lastUseNanos = context.loop.nowNanos();
+        int hash = context.settings.session() == SessionMode.NONE ? turns.next() : source.hashCode();
         return active.get(Math.floorMod(hash, active.size()));
     }
 

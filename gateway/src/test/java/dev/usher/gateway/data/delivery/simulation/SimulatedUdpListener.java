@@ -25,6 +25,7 @@ import dev.usher.gateway.data.relay.datagram.DatagramRelay;
 import dev.usher.gateway.data.relay.datagram.DatagramRelayContext;
 import dev.usher.gateway.data.relay.datagram.ReplayFiles;
 import dev.usher.gateway.data.relay.datagram.SimulatedUdpSocket;
+import dev.usher.gateway.data.relay.datagram.UdpSocketGroup;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -58,15 +59,16 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         selectors = process.routes.new Selectors();
         authorised = selectors.of(false);
         var udp = (UdpListenerSettings) settings.protocol();
+        var group = new UdpSocketGroup();
         var policy = world.setup.copy()
-                ? DatagramPolicy.ofCopy(udp)
-                : DatagramPolicy.ofListener(udp, process.spool(), world.time);
+                ? DatagramPolicy.ofCopy(udp, group.pace)
+                : DatagramPolicy.ofListener(udp, process.spool(), world.time, group.pace, group.inDoubt);
         backlogs = new DatagramBacklogs(
                 policy,
                 world.setup.queueBytes(),
                 process.counters,
                 new DeliveryLoop(world.time, process.timers, this::onInternalError));
-        var binding = new DatagramRelayContext.Binding(settings, socket, LOOP.get());
+        var binding = new DatagramRelayContext.Binding(settings, socket, LOOP.get(), group);
         relay = new DatagramRelay(new DatagramRelayContext(binding, udp, backlogs, this, new DatagramCounters()));
         try {
             relay.start();

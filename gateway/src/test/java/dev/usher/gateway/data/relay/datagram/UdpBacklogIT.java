@@ -43,7 +43,11 @@ class UdpBacklogIT extends UdpFixture {
     @Test
     void sessionsShareThePaceAndDoNotExpireWhileTheyAwaitTheirTurn() {
         try (var gateway = withoutDirector("timeouts: {queue: 10s}")) {
-            texts.forEach(text -> peer("127.0.0.3", 0).send(gateway, text));
+            for (var text : texts.subList(0, 20)) {
+                var source = peer("127.0.0.3", 0);
+                source.send(gateway, text);
+                source.send(gateway, text);
+            }
             returnAfter(gateway, 40);
             assertThat(gateway.messages(Count.RELAYED)).isEqualTo(1);
 

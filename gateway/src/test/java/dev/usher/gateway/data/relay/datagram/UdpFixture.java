@@ -49,19 +49,20 @@ abstract class UdpFixture {
         gateway.awaitReauthorised();
     }
 
-    /// Keeps the one event loop from reading while `action` runs, so that it finds all datagrams at once.
+    /// Keeps the event loops from reading while `action` runs, so that they find all datagrams at once.
     static void whileNotReading(TestGateway gateway, Runnable action) {
-        var blocked = new CountDownLatch(1);
+        var loops = gateway.dataPlane().eventLoops().states();
+        var blocked = new CountDownLatch(loops.size());
         var release = new Semaphore(0);
-        gateway.runOnEventLoop(() -> {
+        loops.forEach(loop -> loop.eventLoop.execute(() -> {
             blocked.countDown();
             release.acquireUninterruptibly();
-        });
+        }));
         try {
-            ConnectionFaults.await("the event loop waits", () -> blocked.getCount() == 0);
+            ConnectionFaults.await("the event loops wait", () -> blocked.getCount() == 0);
             action.run();
         } finally {
-            release.release();
+            release.release(loops.size());
         }
     }
 

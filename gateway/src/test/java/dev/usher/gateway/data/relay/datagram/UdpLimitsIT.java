@@ -28,7 +28,8 @@ class UdpLimitsIT extends UdpFixture {
                 peer("127.0.0.3", 0).send(gateway, "quiet");
             });
 
-            assertThat(a.await(3).text()).isEqualTo("quiet");
+            a.await(3);
+            assertThat(a.texts()).hasSize(4).contains("quiet");
             awaitRefused(gateway, "rate_limited", 7);
             assertThat(gateway.messages(Count.DROPPED)).isEqualTo(7);
         }
@@ -94,7 +95,8 @@ class UdpLimitsIT extends UdpFixture {
             device.send(gateway, ipfix(2, 1));
 
             assertThat(a.await(22).sender()).isEqualTo(socketOfDevice);
-            assertThat(metric(gateway, "usher_udp_sessions", "")).isEqualTo(3);
+            gateway.logEntry(17);
+            awaitMetric(gateway, "usher_udp_sessions", 3);
             assertThat(gateway.logEntries())
                     .hasSize(18)
                     .noneMatch(entry -> entry.source().toString().equals("127.0.0.2"));

@@ -43,7 +43,7 @@ class UdpRelayIT extends UdpFixture {
         var time = new ScaledTicker(0);
         int count = ListeningSocket.ROUND_DATAGRAMS + 1;
         var seenBetweenTurns = ConcurrentHashMap.<Long>newKeySet();
-        try (var gateway = one("session: none").ticker(time).start()) {
+        try (var gateway = one("session: none").eventLoops(1).ticker(time).start()) {
             var loop = gateway.dataPlane().eventLoops().states().getFirst().eventLoop;
             var observer = loop.scheduleWithFixedDelay(
                     () -> seenBetweenTurns.add(gateway.messages(Count.RECEIVED)), 0, 1, TimeUnit.NANOSECONDS);

@@ -1,0 +1,29 @@
+package dev.usher.gateway.data.relay.datagram;
+
+import dev.usher.gateway.core.config.listener.CopyTarget;
+import dev.usher.gateway.data.delivery.BacklogPace;
+import dev.usher.gateway.data.delivery.SentDatagramBudget;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The paces, shares and limits that all sockets of a UDP listener have in common, so that they do not depend on the
+/// number of event loops. A copy and a replay have their own. *Thread-safe.*
+public final class UdpSocketGroup {
+    public final BacklogPace pace = new BacklogPace();
+    /// The part of the spool that datagrams in doubt may need.
+    public final SentDatagramBudget inDoubt = new SentDatagramBudget();
+    /// Counted only for a copy; a listener has its limiter.
+    public final AtomicInteger copySessions = new AtomicInteger();
+
+    final IcmpErrorFilter icmpErrors = new IcmpErrorFilter();
+    final SessionBalance balance = new SessionBalance();
+    final SessionPlaces places = new SessionPlaces();
+
+    /// Has only targets that the listener's routes have named.
+    private final Map<CopyTarget, UdpSocketGroup> copies = new ConcurrentHashMap<>();
+
+    UdpSocketGroup ofCopy(CopyTarget target) {
+        return copies.computeIfAbsent(target, _ -> new UdpSocketGroup());
+    }
+}
