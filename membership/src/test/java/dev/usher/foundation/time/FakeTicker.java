@@ -13,6 +13,7 @@ public final class FakeTicker implements Ticker, Timers {
             new PriorityQueue<>(Comparator.comparingLong(ScheduledRun::at).thenComparingLong(ScheduledRun::number));
     private long elapsed;
     private long nextNumber;
+    private long steppedMillis;
 
     @Override
     public long nanos() {
@@ -21,7 +22,12 @@ public final class FakeTicker implements Ticker, Timers {
 
     @Override
     public long epochMillis() {
-        return 1_800_000_000_000L + Duration.ofNanos(elapsed).toMillis();
+        return 1_800_000_000_000L + Duration.ofNanos(elapsed).toMillis() + steppedMillis;
+    }
+
+    /// Changes only the time of day, in either direction.
+    public void stepWallClock(Duration step) {
+        steppedMillis += step.toMillis();
     }
 
     /// Advances the clock; tasks that come due run in order, each at its own time.

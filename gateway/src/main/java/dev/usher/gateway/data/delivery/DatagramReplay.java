@@ -85,7 +85,9 @@ public final class DatagramReplay extends Replay {
             pace.reset();
         }
         var queue = reader.queue;
-        pace.observe(queue.undeliveredMessages(), queue.spanMillis(), queue.appendedMessages(), nowNanos);
+        var span = queue.span();
+        long timed = queue.undeliveredMessages() - span.untimedMessages();
+        pace.observe(timed, span.millis(), queue.appendedMessages(), nowNanos);
         sessions.check();
         if (reader.isStopped()) {
             backlogs.unread.recallUnlessHealthy();

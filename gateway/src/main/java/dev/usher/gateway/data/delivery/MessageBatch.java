@@ -28,7 +28,7 @@ final class MessageBatch {
 
     final long arrivalNanos;
 
-    /// Its arrival since the epoch, which [SpoolTimes] may raise when it first leaves its queue.
+    /// Its arrival by its queue's `SteadyClock`, which [SpoolTimes] may raise when it first leaves its queue.
     long arrivalMillis;
 
     /// Since when it has been neither with a Director nor on disk.

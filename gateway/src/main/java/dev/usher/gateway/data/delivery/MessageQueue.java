@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
@@ -33,6 +34,7 @@ public final class MessageQueue {
     private final Batches waiting = new Batches();
     private final Batches unconfirmed = new Batches();
     private final SpoolTimes times = new SpoolTimes();
+    private final SteadyClock clock;
 
     long appendedWithoutPriority;
 
@@ -133,6 +135,7 @@ public final class MessageQueue {
     MessageQueue(QueueCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, boolean exports) {
         this.stamps = exports ? callbacks.exporter().stamps() : null;
         this.callbacks = callbacks;
+        this.clock = new SteadyClock(callbacks);
         this.accounting = accounting;
         this.origins = owner.origins();
         this.source = owner.source();
@@ -157,18 +160,20 @@ public final class MessageQueue {
                             stamps == null
                                     ? BATCH_BYTES_MAX
                                     : (int) Math.min(BATCH_BYTES_MAX, (long) neededBytes * ArrivalStamps.RANGE)));
+            long nowNanos = callbacks.nowNanos();
             batch = new MessageBatch(
                     callbacks.allocator().directBuffer(capacity, capacity),
                     countsOctets,
                     sentBefore,
-                    callbacks.nowNanos(),
-                    callbacks.epochMillis());
+                    nowNanos,
+                    clock.millis(nowNanos));
             if (replayedStamp != 0) {
                 batch.stamp = replayedStamp;
             } else if (stamps != null) {
                 batch.messagesMax = Math.min(capacity, ArrivalStamps.RANGE);
-                batch.stamp = stamps.ofLive(batch.arrivalMillis, batch.messagesMax);
-                batch.arrivalMillis = batch.stamp / ArrivalStamps.MILLISECOND;
+                long steppedMillis = clock.steppedMillis();
+                batch.stamp = stamps.ofLive(batch.arrivalMillis + steppedMillis, batch.messagesMax);
+                batch.arrivalMillis = batch.stamp / ArrivalStamps.MILLISECOND - steppedMillis;
             }
             waiting.addLast(batch);
             newBytes += batch.size();
@@ -210,7 +215,7 @@ public final class MessageQueue {
     void spoolFirst(BiConsumer<SpoolBatch, Runnable> queue) {
         var batch = removeWaiting();
         callbacks.addBufferedBytes(-batch.size());
-        times.onSpooled(batch, unconfirmed.size > 0);
+        times.onSpooled(batch);
         origins.spool(
                 new BatchOrigins.Spilled(
                         batch.bytes,
@@ -218,7 +223,7 @@ public final class MessageQueue {
                         batch.messages,
                         batch.kind(),
                         batch.reached,
-                        batch.arrivalMillis),
+                        clock.toEpochMillis(batch.arrivalMillis)),
                 queue);
     }
 
@@ -288,7 +293,7 @@ public final class MessageQueue {
     /// @param othersTaken whether its Director has confirmed messages since a connection last broke
     void onWritten(DirectorRuntimeState director, boolean othersTaken) {
         var batch = removeWaiting();
-        times.onWritten(batch, unconfirmed.size > 0);
+        times.onWritten(batch);
         batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
         batch.written = true;

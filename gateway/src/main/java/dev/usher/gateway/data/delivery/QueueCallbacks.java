@@ -1,15 +1,19 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.Executor;
 
 /// What a [MessageQueue] and its exports need of the gateway. *Confined to one event loop.*
-public interface QueueCallbacks {
+public interface QueueCallbacks extends Ticker {
     long nowNanos();
 
-    long epochMillis();
+    @Override
+    default long nanos() {
+        return nowNanos();
+    }
 
     Timers timers();
 

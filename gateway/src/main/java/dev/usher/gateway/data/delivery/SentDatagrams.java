@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.spool.Spool;
@@ -30,7 +31,7 @@ final class SentDatagrams {
     private final SentDatagramBudget.Share heap = HEAP.new Share();
     private final SentDatagramBudget.Share ofSpool;
     private final Spool spool;
-    private final Ticker ticker;
+    private final SteadyClock clock;
     private final long bytesMax;
     private long bytes;
     /// What all sockets together may keep, by the size that the spool had at the last datagram.
@@ -39,7 +40,7 @@ final class SentDatagrams {
     SentDatagrams(Spool spool, SentDatagramBudget ofListener, int queueBytes, Ticker ticker) {
         this.ofSpool = ofListener.new Share();
         this.spool = spool;
-        this.ticker = ticker;
+        this.clock = new SteadyClock(ticker);
         this.bytesMax = (long) QUEUES * queueBytes;
     }
 
@@ -62,7 +63,7 @@ final class SentDatagrams {
 
         @Override
         public void add(long step, DatagramQueue queue, int count, Supplier<List<SpoolBatch>> templates) {
-            log.add(queue.copyFirst(count, ticker.epochMillis()), templates.get(), step);
+            log.add(queue.copyFirst(count, clock.millis()), templates.get(), step);
             spoolRoomBytes = queues.of(directors).sizeBytes() / SPOOL_SHARE;
             recount();
             trim();
@@ -105,7 +106,7 @@ final class SentDatagrams {
             while (!log.isEmpty() && !queue.isFull()) {
                 spooled += log.removeFirst((batch, templates) -> {
                     accounting.onRecalled(batch.messages());
-                    queue.append(batch, templates, () -> {});
+                    queue.append(batch.arrivedAt(clock.toEpochMillis(batch.arrivalMillis())), templates, () -> {});
                 });
             }
             forgetBefore(Long.MAX_VALUE);

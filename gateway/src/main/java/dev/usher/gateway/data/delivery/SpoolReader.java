@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.data.delivery.spool.ClockRun;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolChunk;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -76,6 +77,11 @@ public final class SpoolReader {
     @Nullable
     SpoolBatch peek() {
         return batches.peekFirst();
+    }
+
+    /// That of the batch that [#peek] has returned.
+    ClockRun clockRun() {
+        return receipts.get(receipts.size() - chunkEnds.size()).clockRun();
     }
 
     void remove() {

@@ -3,12 +3,10 @@ package dev.usher.gateway.data.delivery;
 /// Gives the batches of one [MessageQueue] the times of arrival that the spool stores.
 ///
 /// The batches of a failed Director can enter the spool after later ones, and only their times tell a [SyslogReplay]
-/// so. A millisecond holds many batches, and the clock can be set back. So each batch gets its time once, as it first
-/// leaves the queue: none is older than the one before it, and one that goes to the spool is newer than those that a
-/// Director has. *Confined to one event loop.*
+/// so. A millisecond holds many batches. So each batch gets its steady time once, as it first leaves the queue: none is
+/// older than the one before it, and one that goes to the spool is newer than those that a Director has.
+/// *Confined to one event loop.*
 final class SpoolTimes {
-    /// Times follow a clock that was set back by more, or a long connection would keep a wrong time for good.
-    private static final long AHEAD_MILLIS_MAX = 1000;
 
     private long lastMillis;
 
@@ -16,25 +14,21 @@ final class SpoolTimes {
     private boolean lastWasWritten;
 
     /// To be called before `batch` is marked as written.
-    ///
-    /// @param followsUnconfirmed whether the current transfer has earlier batches
-    void onWritten(MessageBatch batch, boolean followsUnconfirmed) {
-        assign(batch, lastMillis, followsUnconfirmed);
+    void onWritten(MessageBatch batch) {
+        assign(batch, lastMillis);
         lastWasWritten = true;
     }
 
-    void onSpooled(MessageBatch batch, boolean followsUnconfirmed) {
-        assign(batch, lastWasWritten ? lastMillis + 1 : lastMillis, followsUnconfirmed);
+    void onSpooled(MessageBatch batch) {
+        assign(batch, lastWasWritten ? lastMillis + 1 : lastMillis);
         lastWasWritten = false;
     }
 
-    private void assign(MessageBatch batch, long earliestMillis, boolean followsUnconfirmed) {
+    private void assign(MessageBatch batch, long earliestMillis) {
         if (batch.written) {
             return;
         }
-        if (followsUnconfirmed || earliestMillis - batch.arrivalMillis <= AHEAD_MILLIS_MAX) {
-            batch.arrivalMillis = Math.max(batch.arrivalMillis, earliestMillis);
-        }
+        batch.arrivalMillis = Math.max(batch.arrivalMillis, earliestMillis);
         lastMillis = batch.arrivalMillis;
     }
 }

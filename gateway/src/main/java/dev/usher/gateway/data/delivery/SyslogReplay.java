@@ -7,6 +7,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.spool.ClockRun;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -91,19 +92,23 @@ public final class SyslogReplay extends Replay {
     /// @param overtaken for messages that a hung Director had, and that entered the spool after later ones
     private record SenderKey(Kind kind, @Nullable SpoolOrigin origin, boolean overtaken) {}
 
-    /// The senders of one source, in their order, and those of them that may get more messages.
-    ///
-    /// @param firstMillis when the batch arrived that the spool had first. If that batch was sent before, the
-    ///     least value: after a rewind all count as sent, and times of different backlogs need not be in order.
-    private record Line(List<Sender> senders, Map<SenderKey, Sender> open, long firstMillis) {
-
-        /// [SpoolTimes] makes an overtaken batch older than those that have passed it.
+    /// The batch of a source that the spool had first.
+    private record FirstBatch(ClockRun run, long arrivalMillis, boolean sentBefore) {
+        /// [SpoolTimes] makes an overtaken batch older than those that have passed it. If the clock was set between
+        /// them, the only sign is that the same process has sent the one and not the other.
         ///
         /// @param exports with OTLP, a batch that a Director has refused does not count as sent
-        boolean isOvertaken(SpoolBatch batch, boolean exports) {
-            return (exports || batch.sentBefore()) && batch.arrivalMillis() < firstMillis;
+        boolean hasOvertaken(SpoolBatch batch, ClockRun batchRun, boolean exports) {
+            // After a rewind all count as sent, and times of different backlogs need not be in order.
+            boolean sentEarlier = batch.sentBefore() && !sentBefore;
+            return run.equals(batchRun)
+                    ? (exports || sentEarlier) && batch.arrivalMillis() < arrivalMillis
+                    : sentEarlier && run.generation() == batchRun.generation();
         }
+    }
 
+    /// The senders of one source, in their order, and those of them that may get more messages.
+    private record Line(List<Sender> senders, Map<SenderKey, Sender> open, FirstBatch first) {
         void add(Sender sender) {
             var key = sender.key;
             // Later messages of the source's other connections must follow it.
@@ -183,13 +188,14 @@ public final class SyslogReplay extends Replay {
         }
         var origin = batch.origin();
         var source = new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
+        var run = reader.clockRun();
         var line = lines.computeIfAbsent(
                 source,
                 _ -> new Line(
                         new ArrayList<>(1),
                         new HashMap<>(2),
-                        batch.sentBefore() && !settings.exportsOtlp() ? Long.MIN_VALUE : batch.arrivalMillis()));
-        var own = new SenderKey(batch.kind(), origin, line.isOvertaken(batch, settings.exportsOtlp()));
+                        new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
+        var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, settings.exportsOtlp()));
         boolean alone = !mayShareConnections || line.open.containsKey(own) || framing.mayLookCounted(batch);
         var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
         var sender = line.open.get(key);

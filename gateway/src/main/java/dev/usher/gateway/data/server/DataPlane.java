@@ -88,7 +88,8 @@ public final class DataPlane {
         this.http = new HttpPipeline(admission, loops, shared);
         this.tcp = new TcpPipeline(admission, loops, shared.ticker());
         this.refusals = new DecisionHistory(shared.options().explainHistory());
-        this.spools = new Spools(shared.options().spoolOwner(), new SecureRandom(), spool -> listenerOf(spool) != null);
+        this.spools = new Spools(
+                shared.options().spoolOwner(), shared.ticker(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
         shared.meters().spools(spools::statuses, shared.ticker());
         this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs, condition.memory);

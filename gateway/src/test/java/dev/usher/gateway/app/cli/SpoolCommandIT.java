@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
@@ -49,7 +50,8 @@ class SpoolCommandIT {
                   - {name: logs, protocol: udp, address: "127.0.0.1:0", spool: {}, target: {cluster: main, service: logs}}
                 """);
         var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
-        var spool = new Spool(gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, new Random(1));
+        var spool = new Spool(
+                gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, Ticker.system(), new Random(1));
         var address = IpAddress.of(InetAddress.getLoopbackAddress());
         var origin = new SpoolOrigin(address, 7, address, 514, "", "");
         var payload = ByteBuffer.wrap(new byte[] {0, 3, 'a', '\n', 'b', 0, 1, -1});

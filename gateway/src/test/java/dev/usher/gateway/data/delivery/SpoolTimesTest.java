@@ -10,25 +10,17 @@ class SpoolTimesTest {
 
     @Test
     void aBurstBehindAWrittenBatchMovesByOnlyOneMillisecond() {
-        times.onWritten(arrivedAt(5_000), false);
+        times.onWritten(arrivedAt(5_000));
 
-        assertThat(spool(5_000, true)).isEqualTo(5_001);
-        assertThat(spool(5_000, true)).isEqualTo(5_001);
-        assertThat(spool(5_000, false)).isEqualTo(5_001);
-        assertThat(spool(5_002, false)).isEqualTo(5_002);
+        assertThat(spool(5_000)).isEqualTo(5_001);
+        assertThat(spool(5_000)).isEqualTo(5_001);
+        assertThat(spool(5_000)).isEqualTo(5_001);
+        assertThat(spool(5_002)).isEqualTo(5_002);
     }
 
-    @Test
-    void timesFollowAClockThatWasSetFarBackOnceNothingIsUnconfirmed() {
-        times.onWritten(arrivedAt(90_000), false);
-
-        assertThat(spool(5_000, true)).isEqualTo(90_001);
-        assertThat(spool(5_000, false)).isEqualTo(5_000);
-    }
-
-    private long spool(long arrivalMillis, boolean followsUnconfirmed) {
+    private long spool(long arrivalMillis) {
         var batch = arrivedAt(arrivalMillis);
-        times.onSpooled(batch, followsUnconfirmed);
+        times.onSpooled(batch);
         return batch.arrivalMillis;
     }
 

@@ -15,6 +15,7 @@ final class Segment {
     private static final Position START = new Position(SegmentFormat.FILE_HEADER_BYTES, 0);
 
     final SegmentName name;
+    final ClockRun clockRun;
 
     /// Whether another process wrote it.
     final boolean adopted;
@@ -23,7 +24,12 @@ final class Segment {
     int bytes;
     int messages;
     long oldestMillis;
-    long newestMillis;
+
+    /// The arrival of its last record; the least value if that is not known.
+    long newestMillis = Long.MIN_VALUE;
+
+    /// How far the wall clock had been set, while this process ran, when the segment was written.
+    long steppedMillis;
 
     /// Its content while the disk does not take it; it is replayed from here all the same.
     @Nullable
@@ -77,6 +83,7 @@ final class Segment {
         this.storage = storage;
         this.reader = reader;
         this.name = name;
+        this.clockRun = ClockRun.of(name);
         this.marker = marker;
         this.adopted = adopted;
     }
@@ -94,7 +101,6 @@ final class Segment {
         var cursor = readCursor(name, storage);
         var segment = new Segment(name, header == null ? name.marker() : header.marker(), true, storage, reader);
         segment.readAttributes();
-        segment.oldestMillis = segment.newestMillis;
         segment.countMessages();
         segment.applyCursor(cursor);
         segment.findOldest();
@@ -104,10 +110,10 @@ final class Segment {
     private void readAttributes() throws IOException {
         var attributes = storage.attributes(name.file());
         if (attributes == null) {
-            newestMillis = storage.modifiedMillis(name.cursorFile());
+            oldestMillis = storage.modifiedMillis(name.cursorFile());
         } else {
             bytes = (int) Math.min(attributes.bytes(), Integer.MAX_VALUE - SegmentFormat.RECORD_BYTES_MAX);
-            newestMillis = attributes.modifiedMillis();
+            oldestMillis = attributes.modifiedMillis();
         }
     }
 
@@ -191,6 +197,22 @@ final class Segment {
     void findOldest() throws IOException {
         var next = SegmentFormat.readHeader(bytesAt(confirmed.offset, SegmentFormat.HEADER_BYTES), 0, marker);
         oldestMillis = next == null ? oldestMillis : next.arrivalMillis();
+    }
+
+    /// Looks for the last record, as the file's own time may be from after a step of the clock, or from a copy.
+    void findNewest() {
+        try {
+            var tail = storage.read(name.file(), Math.max(0, bytes - READ_BYTES), Math.min(bytes, READ_BYTES));
+            for (int start = tail.limit() - SegmentFormat.HEADER_BYTES; start >= 0; start--) {
+                var last = SegmentFormat.readHeader(tail, start, marker);
+                if (last != null) {
+                    newestMillis = last.arrivalMillis();
+                    return;
+                }
+            }
+        } catch (IOException _) {
+            // The replay is only slower without it, and reports the damage itself.
+        }
     }
 
     int unconfirmedMessages() {

@@ -48,6 +48,10 @@ final class SegmentList {
             return;
         }
         segments.put(name.file(), segment);
+        var next = segments.higherEntry(name.file());
+        if (next == null || !next.getValue().clockRun.equals(segment.clockRun)) {
+            segment.findNewest();
+        }
         // Its process may have been killed before it synced them.
         disk.unsyncedFolders.addAll(List.of(name.folder(), disk.folder));
         segment.unsyncedTail = UnsyncedTail.find(disk.storage, name);

@@ -17,6 +17,9 @@ final class SegmentWriter {
     private static final int WRITE_BYTES = 512 << 10;
     private static final int TEMPLATES_MAX = 16_384;
 
+    /// Keeps the numbers of segments within their digits.
+    private static final int CLOCK_STEPS_MAX = 65_535;
+
     private final SpoolDisk disk;
     private final String queue;
     private final NavigableMap<Path, Segment> segments;
@@ -32,12 +35,24 @@ final class SegmentWriter {
     private final List<SpoolBatch> group = new ArrayList<>();
     private int groupOnItsOwnBytes;
     private int groupBytes;
+    private int clockSteps;
+    private long steppedMillis;
     private @Nullable Segment current;
 
     SegmentWriter(SpoolDisk disk, String queue, NavigableMap<Path, Segment> segments) {
         this.disk = disk;
         this.queue = queue;
         this.segments = segments;
+    }
+
+    /// Begins a new [ClockRun] if the sum of the wall clock's steps has changed.
+    void followClock(long nowSteppedMillis) {
+        if (nowSteppedMillis != steppedMillis) {
+            flush();
+            endSegment();
+            steppedMillis = nowSteppedMillis;
+            clockSteps = Math.min(clockSteps + 1, CLOCK_STEPS_MAX);
+        }
     }
 
     /// The payload is needed until [#flush].
@@ -103,6 +118,7 @@ final class SegmentWriter {
             segment.unwritten = ByteBuffer.allocate(bytes.limit()).put(bytes).flip();
         }
         if (segments.put(segment.name.file(), segment) == null) {
+            segment.steppedMillis = steppedMillis;
             segment.oldestMillis = group.getFirst().arrivalMillis();
         }
         segment.newestMillis = group.getLast().arrivalMillis();
@@ -133,7 +149,7 @@ final class SegmentWriter {
     }
 
     private Segment newSegment() {
-        var name = disk.locks.nextName(queue);
+        var name = disk.locks.nextName(queue, clockSteps);
         return new Segment(name, name.marker(), false, disk.storage, disk.reader);
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery.spool;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
@@ -43,8 +44,8 @@ public final class Spool {
     /// Blocks until it knows its backlog. A failure of the disk shows in its status.
     ///
     /// @param random must be unpredictable
-    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, RandomGenerator random) {
-        this(folder, environment(SpoolStorage.FILES, folder, gateway, random), sizeBytes);
+    public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, Ticker ticker, RandomGenerator random) {
+        this(folder, environment(SpoolStorage.FILES, folder, gateway, ticker, random), sizeBytes);
         startChecks();
     }
 
@@ -59,9 +60,9 @@ public final class Spool {
 
     /// With real locks and threads.
     static SpoolEnvironment environment(
-            SpoolStorage storage, SpoolFolder folder, SpoolOwner gateway, RandomGenerator random) {
+            SpoolStorage storage, SpoolFolder folder, SpoolOwner gateway, Ticker ticker, RandomGenerator random) {
         var lockFile = new PosixLockFile(folder.path(), gateway);
-        return new SpoolEnvironment(storage, lockFile, new PlatformSpoolThreads(), random, LOG);
+        return new SpoolEnvironment(storage, lockFile, new PlatformSpoolThreads(), ticker, random, LOG);
     }
 
     void startChecks() {

@@ -28,6 +28,10 @@ public record SpoolBatch(
         void visit(int start, int length);
     }
 
+    public SpoolBatch arrivedAt(long epochMillis) {
+        return new SpoolBatch(origin, kind, epochMillis, sentBefore, messages, payload);
+    }
+
     public void forEachMessage(MessageVisitor visitor) {
         int start = 0;
         while (start < payload.limit()) {

@@ -16,5 +16,9 @@ public record SpoolChunk(List<SpoolBatch> batches, Receipt receipt) {
             this.end = part.end();
             this.damagedMessages = part.damagedMessages();
         }
+
+        public ClockRun clockRun() {
+            return segment.clockRun;
+        }
     }
 }

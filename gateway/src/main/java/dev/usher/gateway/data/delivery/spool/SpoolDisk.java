@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery.spool;
 
+import dev.usher.foundation.time.SteadyClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ final class SpoolDisk {
     final SpoolStorage storage;
     final DamageSkippingReader reader;
     final SpoolThreads thread;
+    final SteadyClock clock;
     final System.Logger log;
     final AtomicLong pendingBytes = new AtomicLong();
     final AtomicLong usedBytes = new AtomicLong();
@@ -86,6 +88,7 @@ final class SpoolDisk {
 
         this.afterTask = afterTask;
         this.thread = environment.threads();
+        this.clock = new SteadyClock(environment.ticker());
         this.log = environment.log();
     }
 

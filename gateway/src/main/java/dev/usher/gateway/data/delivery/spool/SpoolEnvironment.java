@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery.spool;
 
+import dev.usher.foundation.time.Ticker;
 import java.util.random.RandomGenerator;
 
 /// All that a running spool takes from the operating system, so that a simulation can replace it.
@@ -9,5 +10,6 @@ record SpoolEnvironment(
         SpoolStorage storage,
         SpoolLockFile lockFile,
         SpoolThreads threads,
+        Ticker ticker,
         RandomGenerator random,
         System.Logger log) {}

@@ -121,8 +121,10 @@ final class SpoolLocks {
         return segment.generation() > generation;
     }
 
-    SegmentName nextName(String queue) {
-        return SegmentName.in(folder.resolve(queue), generation, ++number, random.nextLong());
+    /// @param clockSteps how often the wall clock was set while this process wrote to `queue`
+    SegmentName nextName(String queue, long clockSteps) {
+        long inRun = ++number + (clockSteps << ClockRun.SEGMENT_BITS);
+        return SegmentName.in(folder.resolve(queue), generation, inRun, random.nextLong());
     }
 
     boolean tryOwnSockets() throws IOException {

@@ -60,14 +60,14 @@ public final class SpoolQueue {
 
     private long rewindsDone;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, 0, 0);
+    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0);
 
-    private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release) {}
+    private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release, long steppedMillis) {}
 
     /// @param delivered how many of the appended messages can no longer be overtaken
     /// @param adopted undelivered messages of earlier processes, whose sources are not known
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
-    private record Backlog(long delivered, long adopted, boolean blocked, long spanMillis, long rewinds) {}
+    private record Backlog(long delivered, long adopted, boolean blocked, ArrivalSpan span, long rewinds) {}
 
     SpoolQueue(SpoolDisk disk, String name) {
         this.disk = disk;
@@ -103,6 +103,7 @@ public final class SpoolQueue {
 
     /// Adds a batch, whether or not there is room.
     ///
+    /// @param batch with its arrival by the wall clock as it is set now
     /// @param templates what the batch needs; the same objects for as long as they hold
     /// @param release called, on any thread, when the payload is no longer needed
     public synchronized void append(SpoolBatch batch, List<SpoolBatch> templates, Runnable release) {
@@ -112,7 +113,7 @@ public final class SpoolQueue {
         } else if (pending.isEmpty()) {
             disk.thread.after(WRITE_DELAY, () -> disk.runNow(this::write));
         }
-        pending.add(new Pending(batch, templates, release));
+        pending.add(new Pending(batch, templates, release, disk.clock.steppedMillis()));
         pendingBytes += bytes;
         disk.pendingBytes.addAndGet(bytes);
         lastOfSource.set(bucket(batch.origin().source()), appended.addAndGet(batch.messages()));
@@ -161,9 +162,8 @@ public final class SpoolQueue {
         return appended.get();
     }
 
-    /// The time from the arrival of its oldest message to that of its newest.
-    public long spanMillis() {
-        return backlog.spanMillis;
+    public ArrivalSpan span() {
+        return backlog.span;
     }
 
     /// Whether the replay of `source` would overtake messages that never entered the spool.
@@ -244,6 +244,7 @@ public final class SpoolQueue {
             pendingBytes = 0;
         }
         for (var each : taken) {
+            segments.writer.followClock(each.steppedMillis);
             segments.writer.add(each.batch, each.templates);
             stored += each.batch.messages();
         }
@@ -257,16 +258,17 @@ public final class SpoolQueue {
         long own = 0;
         long adopted = 0;
         long oldest = Long.MAX_VALUE;
-        long newest = 0;
+        long steppedMillis = disk.clock.steppedMillis();
         for (var segment : segments.all()) {
             int undelivered = segment.messages - segment.deliveredMessages;
             own += segment.adopted ? 0 : undelivered;
             adopted += segment.adopted ? undelivered : 0;
-            oldest = segment.unconfirmedMessages() == 0 ? oldest : Math.min(oldest, segment.oldestMillis);
-            newest = Math.max(newest, segment.newestMillis);
+            if (segment.unconfirmedMessages() > 0) {
+                oldest = Math.min(oldest, segment.oldestMillis + steppedMillis - segment.steppedMillis);
+            }
         }
         backlog = new Backlog(
-                stored - own, adopted, segments.firstAwaited != null, Math.max(0, newest - oldest), rewindsDone);
+                stored - own, adopted, segments.firstAwaited != null, ArrivalSpan.of(segments.all()), rewindsDone);
         return oldest;
     }
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery.spool;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
@@ -20,15 +21,17 @@ public final class Spools {
 
     private final SpoolOwner gateway;
     private final Path dataDir;
+    private final Ticker ticker;
     private final RandomGenerator random;
     private final Predicate<Spool> isInUse;
     private final Map<SpoolFolder, Spool> open = new ConcurrentHashMap<>();
     private volatile Map<SpoolFolder, SpoolStatus> orphans = Map.of();
 
     /// @param random must be unpredictable and thread-safe
-    public Spools(SpoolOwner gateway, RandomGenerator random, Predicate<Spool> isInUse) {
+    public Spools(SpoolOwner gateway, Ticker ticker, RandomGenerator random, Predicate<Spool> isInUse) {
         this.gateway = gateway;
         this.dataDir = gateway.dataDir();
+        this.ticker = ticker;
         this.random = random;
         this.isInUse = isInUse;
     }
@@ -44,7 +47,7 @@ public final class Spools {
         var folder = SpoolFolder.of(dataDir, listener);
         var spool = open.get(folder);
         if (spool == null) {
-            spool = new Spool(folder, gateway, settings.sizeBytes(), random);
+            spool = new Spool(folder, gateway, settings.sizeBytes(), ticker, random);
             var refusal = spool.refusal();
             if (refusal != null) {
                 spool.close();

@@ -46,11 +46,12 @@ class ReplayOrderTest {
         assertReplayedInOrder(world);
     }
 
-    @Test
-    void theOrderIsRestoredAlthoughTheClockIsSetForwardDuringTheHang() {
+    @ParameterizedTest
+    @ValueSource(longs = {60_000, 3_600_000, -3_600_000})
+    void theOrderIsRestoredAlthoughTheClockIsSetDuringTheHang(long stepMillis) {
         var gateway = start(Transport.TCP, false);
         hangDuringBurst(gateway, () -> gateway.world.time.pass(5));
-        gateway.world.time.wallClockError = () -> 60_000;
+        gateway.world.time.wallClockError = () -> stepMillis;
 
         restartDirector(gateway.world);
 
@@ -85,6 +86,17 @@ class ReplayOrderTest {
         director.become(Condition.RUNNING);
 
         assertReplayedInOrder(world);
+    }
+
+    @Test
+    void messagesBehindUnconfirmedOnesAreStoredByAClockThatWasSetBack() {
+        var gateway = start(Transport.TCP, false);
+        var world = gateway.world;
+
+        hangDuringBurst(gateway, () -> world.time.wallClockError = () -> -3_600_000);
+
+        world.disk.forEachStored(batch ->
+                assertThat(world.time.epochMillis() - batch.arrivalMillis()).isBetween(599L, 600L));
     }
 
     private static SimulatedProcess start(Transport transport, boolean exports) {

@@ -160,7 +160,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
 
     @Override
     public boolean blocks(SimulatedUdpSocket to) {
-        boolean blocks = world.random.nextInt(40) == 0;
+        boolean blocks = world.socketsBlock && world.random.nextInt(40) == 0;
         if (blocks) {
             usedSocket = true;
             process.timers.after(Duration.ofMillis(1L << world.random.nextInt(12)), to::wake);

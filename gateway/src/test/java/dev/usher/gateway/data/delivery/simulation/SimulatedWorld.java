@@ -41,6 +41,7 @@ final class SimulatedWorld {
     int statusOfInvalid = 400;
 
     boolean devicesDisconnect = true;
+    boolean socketsBlock = true;
     Routing routing = Routing.ALL_TO_MAIN;
 
     private final @Nullable Consumer<String> trace;

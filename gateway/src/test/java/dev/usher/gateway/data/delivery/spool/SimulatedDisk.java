@@ -21,6 +21,7 @@ public final class SimulatedDisk {
     private static final SpoolFolder FOLDER = new SpoolFolder(Path.of("/sim.udp"), new ListenerName("sim"), "udp");
 
     final SimulatedStorage storage;
+    private final Ticker ticker;
     private final RandomGenerator random;
     private final List<Mount> mounts = new ArrayList<>();
     private final List<Lock> locks = new ArrayList<>();
@@ -29,6 +30,7 @@ public final class SimulatedDisk {
 
     public SimulatedDisk(RandomGenerator random, Ticker ticker) {
         this.random = random;
+        this.ticker = ticker;
         this.storage = new SimulatedStorage(FOLDER.path(), random, ticker);
     }
 
@@ -80,7 +82,7 @@ public final class SimulatedDisk {
 
         private Mount(Timers timers, long sizeBytes) {
             threads = new SimulatedSpoolThreads(timers, random);
-            var environment = new SpoolEnvironment(storage, lockFile, threads, random, new ThrowingLog());
+            var environment = new SpoolEnvironment(storage, lockFile, threads, ticker, random, new ThrowingLog());
             spool = new Spool(FOLDER, environment, sizeBytes);
             spool.startChecks();
         }

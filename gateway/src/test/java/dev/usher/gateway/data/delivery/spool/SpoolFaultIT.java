@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery.spool;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.LedgerBalance;
@@ -45,7 +46,7 @@ class SpoolFaultIT {
     void open() {
         var folder = new SpoolFolder(dataDir.resolve("spool/syslog.tcp"), new ListenerName("syslog"), "tcp");
         var owner = new SpoolOwner("it", dataDir, dataDir.resolve("gateway.yaml"));
-        spool = new Spool(folder, Spool.environment(storage, folder, owner, random), 1 << 30);
+        spool = new Spool(folder, Spool.environment(storage, folder, owner, Ticker.system(), random), 1 << 30);
         ledger = SampleCounts.ofListener();
         spool.reportTo(ledger);
     }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery.spool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -167,7 +168,7 @@ class SpoolOwnerIT {
         Files.createDirectories(root.resolve(data));
         Files.writeString(root.resolve(file), "");
         var owner = new SpoolOwner(name, root.resolve(data), root.resolve(file));
-        gateways.add(new Spools(owner, new Random(gateways.size()), _ -> true));
+        gateways.add(new Spools(owner, Ticker.system(), new Random(gateways.size()), _ -> true));
         var listener = TestGatewayOptions.with()
                 .listener("protocol: tcp, framing: lf, spool: {dir: '" + root.resolve(dir) + "'}")
                 .listenerSettings(new ListenerName("agents"));

@@ -192,6 +192,19 @@ class SpoolQueueTest {
         assertThat(stored()).isEqualTo("tatbc");
     }
 
+    /// Release 0.4.0 begins no segment when the clock is set.
+    @Test
+    void aSegmentThatEndsBeforeItBeginsSaysNothingAboutThePace() {
+        var batch = new SpoolBatch(ORIGIN, SpoolBatch.Kind.LINES, 0, false, 1, ByteBuffer.wrap(new byte[] {'\n'}));
+        queue().append(batch.arrivedAt(3_600_000), List.of(), () -> {});
+        queue().append(batch, List.of(), () -> {});
+        mount.close();
+
+        mount = open();
+
+        assertThat(queue().span()).isEqualTo(new ArrivalSpan(0, 2));
+    }
+
     /// What a fault leaves on the disk is random.
     private void onManyDisks(Runnable test) {
         SeededRuns.forAll(100, random -> {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.SpoolStatus;
@@ -238,13 +239,13 @@ class SpoolStoreIT {
 
     @Test
     void aSpoolWithoutListenerIsReportedWhereverItIs(@TempDir Path elsewhere) throws IOException {
-        var before = new Spools(owner(), new Random(1), _ -> true);
+        var before = new Spools(owner(), Ticker.system(), new Random(1), _ -> true);
         var listener = TestGatewayOptions.with()
                 .listener("protocol: tcp, framing: lf, spool: {dir: '" + elsewhere + "'}")
                 .listenerSettings(new ListenerName("agents"));
         append(Objects.requireNonNull(before.open(listener)), "a\n");
         before.close();
-        var after = new Spools(owner(), new Random(2), _ -> true);
+        var after = new Spools(owner(), Ticker.system(), new Random(2), _ -> true);
 
         after.findOrphans();
 
@@ -275,7 +276,7 @@ class SpoolStoreIT {
     }
 
     private Spool open() {
-        opened.add(new Spool(folder(), owner(), 1 << 30, new Random(opened.size())));
+        opened.add(new Spool(folder(), owner(), 1 << 30, Ticker.system(), new Random(opened.size())));
         return opened.getLast();
     }
 
