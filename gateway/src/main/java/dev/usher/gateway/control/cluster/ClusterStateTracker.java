@@ -10,7 +10,6 @@ import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +87,8 @@ public final class ClusterStateTracker {
     }
 
     DrainDeadline deadlineAfter(Duration timeout) {
-        return new DrainDeadline(monotonicDeadline(ticker.nanos(), timeout), ticker.epochMillis() + timeout.toMillis());
+        long now = ticker.epochMillis();
+        return DrainDeadline.at(now + timeout.toMillis(), now, ticker.nanos());
     }
 
     /// Ends a hold; one for another reason stays.
@@ -129,26 +129,15 @@ public final class ClusterStateTracker {
 
     /// The result that a drain would have if the operators' drains were exactly those of `stored`.
     DrainResult previewDrainGiven(StoredDrains stored, DirectorName director, OperatorDrainCommand.Drain drain) {
-        return state.withOperatorDrains(deadlines(stored.deadlines()))
+        return state.withOperatorDrains(stored.deadlines())
                 .withUndrains(stored)
                 .hold(operatorHold(director), drain.deadline(), drain.force(), drain.unhealthy(), ticker.nanos())
                 .result();
     }
 
     /// Replaces all holds of operators. The caller calls [#notifyListeners] once it holds no lock.
-    ///
-    /// @param deadlines in milliseconds since the epoch
-    synchronized void replaceOperatorDrains(Map<DirectorName, Long> deadlines, StoredDrains stored) {
-        state = state.withOperatorDrains(deadlines(deadlines)).withUndrains(stored);
-    }
-
-    private Map<DirectorName, DrainDeadline> deadlines(Map<DirectorName, Long> byWallClock) {
-        long now = ticker.nanos();
-        long epochMillis = ticker.epochMillis();
-        var drains = new HashMap<DirectorName, DrainDeadline>();
-        byWallClock.forEach((director, until) -> drains.put(
-                director, new DrainDeadline(monotonicDeadline(now, Duration.ofMillis(until - epochMillis)), until)));
-        return drains;
+    synchronized void replaceOperatorDrains(Map<DirectorName, DrainDeadline> deadlines, StoredDrains stored) {
+        state = state.withOperatorDrains(deadlines).withUndrains(stored);
     }
 
     /// Called once the control channel is open: from now on sidecars can connect to this gateway.
@@ -291,11 +280,5 @@ public final class ClusterStateTracker {
 
     void notifyListeners() {
         listeners.forEach(Runnable::run);
-    }
-
-    /// 0 means "no deadline" in a snapshot, so a deadline of exactly 0 becomes 1.
-    private static long monotonicDeadline(long now, Duration timeout) {
-        long at = now + timeout.toNanos();
-        return at == 0 ? 1 : at;
     }
 }

@@ -155,16 +155,10 @@ record ClusterStates(
         next.keySet().removeIf(hold -> hold.reason == HoldReason.OPERATOR && !drains.containsKey(hold.director));
         drains.forEach((name, deadline) -> {
             if (clusterOf(name) != null) {
-                next.merge(new Hold(name, HoldReason.OPERATOR), deadline, ClusterStates::keepIfSame);
+                next.merge(new Hold(name, HoldReason.OPERATOR), deadline, DrainDeadline::keptIfSame);
             }
         });
         return withHolds(next);
-    }
-
-    /// Compares wall clock times: the monotonic time of a stored drain is computed anew at each read, and
-    /// differs slightly although the drain is the same.
-    private static DrainDeadline keepIfSame(DrainDeadline current, DrainDeadline next) {
-        return next.untilEpochMillis() == current.untilEpochMillis() ? current : next;
     }
 
     /// Ends the reported drains that are older than an undrain, as no gateway may be able to tell their sidecars.

@@ -44,7 +44,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
     private final Ticker ticker;
     private final DrainCommandWriter writer;
     private final List<QueuedCommand> queue = new ArrayList<>();
-    private StoredDrains stored = StoredDrains.of(List.of());
+    private StoredDrains stored;
     private boolean storeRead;
     private boolean transactionWanted;
     private boolean transactionRunning;
@@ -87,6 +87,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
         this.states = states;
         this.store = store;
         this.ticker = ticker;
+        this.stored = StoredDrains.of(List.of(), ticker);
         this.writer = new DrainCommandWriter(states, ticker);
     }
 
@@ -122,7 +123,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
     public void onStoreCopy(List<DrainRow> copied) {
         synchronized (this) {
             if (!storeRead) {
-                stored = StoredDrains.of(copied);
+                stored = StoredDrains.of(copied, ticker);
             }
             queue.removeIf(queued -> queued.unsaved && isUnknown(queued.command.director()));
             transactionWanted = true;
@@ -181,6 +182,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
 
     void runTransactionIfWanted() {
         List<QueuedCommand> batch;
+        StoredDrains known;
         synchronized (this) {
             if (store == null || transactionRunning || !transactionWanted) {
                 return;
@@ -188,10 +190,11 @@ public final class DirectorHolds implements SidecarDrainTargets {
             transactionRunning = true;
             transactionWanted = false;
             batch = List.copyOf(queue);
+            known = stored;
         }
         var transaction = batch.isEmpty()
-                ? store.read(rows -> new Committed(List.of(), StoredDrains.read(rows, ticker)))
-                : store.change(changes -> write(changes, batch));
+                ? store.read(rows -> new Committed(List.of(), known.reread(rows, ticker)))
+                : store.change(changes -> write(changes, batch, known));
         transaction.whenComplete((committed, problem) -> {
             var outcomes = problem == null ? onCommitted(batch, committed) : onFailed(problem);
             try {
@@ -205,12 +208,12 @@ public final class DirectorHolds implements SidecarDrainTargets {
         });
     }
 
-    private Committed write(ChangeTransaction changes, List<QueuedCommand> batch) {
+    private Committed write(ChangeTransaction changes, List<QueuedCommand> batch, StoredDrains known) {
         var verdicts = new ArrayList<DrainCommandWriter.Verdict>();
         for (var queued : batch) {
-            verdicts.add(writer.write(changes, queued.command, queued.unsaved));
+            verdicts.add(writer.write(changes, queued.command, queued.unsaved, known));
         }
-        return new Committed(verdicts, StoredDrains.read(changes, ticker));
+        return new Committed(verdicts, known.reread(changes, ticker));
     }
 
     private synchronized Map<QueuedCommand, Outcome> onCommitted(List<QueuedCommand> batch, Committed committed) {

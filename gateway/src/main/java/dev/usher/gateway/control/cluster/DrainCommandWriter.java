@@ -12,12 +12,16 @@ import org.jspecify.annotations.Nullable;
 /// Writes drains and undrains within a transaction, unless the store has a later command for the same Director.
 ///
 /// The time of a command is the database's time less the command's age by the monotonic clock, so the wall clocks of
-/// gateways do not matter. *Thread-safe:* it has no mutable state.
+/// gateways do not matter. Deadlines are stored by the database's clock too, and the earlier of two counts.
+/// *Thread-safe:* it has no mutable state.
 final class DrainCommandWriter {
 
     /// A command that reaches the store so soon, at its first attempt, is the latest whatever the stored times say.
     /// A clock that was set back thus locks no operator out.
     private static final long PROMPT_MILLIS = 250;
+
+    /// Clocks that differ by no more count as the same, so that a command that is written twice gets the same deadline.
+    private static final long SKEW_MILLIS_MAX = 100;
 
     private final String process = UUID.randomUUID().toString();
     private final ClusterStateTracker states;
@@ -33,7 +37,7 @@ final class DrainCommandWriter {
     }
 
     /// @param late whether this gateway accepted the command while the store was unreachable
-    Verdict write(ChangeTransaction changes, OperatorDrainCommand command, boolean late) {
+    Verdict write(ChangeTransaction changes, OperatorDrainCommand command, boolean late, StoredDrains known) {
         var director = command.director();
         if (states.previewUndrain(director) instanceof DrainResult.UnknownDirector unknown) {
             return new Verdict(unknown, false);
@@ -48,7 +52,7 @@ final class DrainCommandWriter {
         if (drain != null
                 && !late
                 && !drain.force()
-                && states.previewDrainGiven(StoredDrains.read(changes, ticker), director, drain)
+                && states.previewDrainGiven(known.reread(changes, ticker), director, drain)
                         instanceof DrainResult.TooFewRemaining tooFew) {
             return new Verdict(tooFew, false);
         }
@@ -56,12 +60,15 @@ final class DrainCommandWriter {
                 ? "at " + Instant.ofEpochMilli(command.givenEpochMillis()) + ", while the store was unreachable"
                 : "";
         if (drain != null) {
-            var author = command.author();
-            put(
-                    changes,
-                    author,
-                    new DrainRow(director, author.user(), drain.deadline().untilEpochMillis(), drain.force(), given),
-                    note);
+            long skewMillis = given - command.givenEpochMillis();
+            long until =
+                    drain.deadline().untilEpochMillis() + (Math.abs(skewMillis) > SKEW_MILLIS_MAX ? skewMillis : 0);
+            var before = known.reread(changes, ticker).deadlines().get(director);
+            if (before == null
+                    || before.untilEpochMillis() != until && drain.deadline().untilNanos() - before.untilNanos() < 0) {
+                var author = command.author();
+                put(changes, author, new DrainRow(director, author.user(), until, drain.force(), given), note);
+            }
         } else if (changes.drain(director).isPresent()) {
             changes.removeDrain(director);
             changes.logActivity(
@@ -71,17 +78,13 @@ final class DrainCommandWriter {
         return new Verdict(null, false);
     }
 
-    /// Stores a drain, unless the store has one of that Director with the same or an earlier deadline.
     private static void put(ChangeTransaction changes, ChangeAuthor author, DrainRow row, String note) {
-        var before = changes.drain(row.director()).orElse(null);
-        if (before == null || before.deadlineEpochMillis() > row.deadlineEpochMillis()) {
-            changes.put(row);
-            changes.logActivity(author.activityEntry(
-                    "Director",
-                    row.director().value(),
-                    "DrainedDirector",
-                    "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
-                            + (row.forced() ? "; forced" : "") + (note.isEmpty() ? "" : "; " + note)));
-        }
+        changes.put(row);
+        changes.logActivity(author.activityEntry(
+                "Director",
+                row.director().value(),
+                "DrainedDirector",
+                "deadline for requests in flight: " + Instant.ofEpochMilli(row.deadlineEpochMillis())
+                        + (row.forced() ? "; forced" : "") + (note.isEmpty() ? "" : "; " + note)));
     }
 }

@@ -1,12 +1,26 @@
 package dev.usher.gateway.control.cluster;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// When the drain of a Director cuts the exchanges that still run.
 ///
 /// @param untilNanos by the monotonic clock
-/// @param untilEpochMillis the same moment by the wall clock
+/// @param untilEpochMillis the same moment by the wall clock; that of the database if the drain is stored
 public record DrainDeadline(long untilNanos, long untilEpochMillis) {
+
+    /// @param nowEpochMillis by the clock of `untilEpochMillis`, at `nowNanos`
+    static DrainDeadline at(long untilEpochMillis, long nowEpochMillis, long nowNanos) {
+        long nanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(untilEpochMillis - nowEpochMillis);
+        // 0 means "no deadline" in a snapshot.
+        return new DrainDeadline(nanos == 0 ? 1 : nanos, untilEpochMillis);
+    }
+
+    /// This one if `next` is the same drain. The monotonic time of a stored drain is computed anew at each read, and
+    /// differs slightly, or by a step of the database's clock.
+    DrainDeadline keptIfSame(DrainDeadline next) {
+        return next.untilEpochMillis == untilEpochMillis ? this : next;
+    }
 
     DrainDeadline earlierOf(@Nullable DrainDeadline other) {
         return other != null && other.untilNanos - untilNanos < 0 ? other : this;

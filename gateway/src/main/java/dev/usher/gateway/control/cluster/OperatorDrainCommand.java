@@ -21,12 +21,12 @@ record OperatorDrainCommand(
     /// @param unhealthy Directors that fail the gateway's health checks
     record Drain(DrainDeadline deadline, boolean force, Set<DirectorName> unhealthy) {}
 
-    /// Changes the deadlines of the drained Directors, which are in milliseconds since the epoch.
-    void applyTo(Map<DirectorName, Long> deadlines) {
+    /// Changes the deadlines of the drained Directors.
+    void applyTo(Map<DirectorName, DrainDeadline> deadlines) {
         if (drain == null) {
             deadlines.remove(director);
         } else {
-            deadlines.merge(director, drain.deadline.untilEpochMillis(), Math::min);
+            deadlines.merge(director, drain.deadline, DrainDeadline::earlierOf);
         }
     }
 }

@@ -20,7 +20,8 @@ public final class RebalanceRequestBroadcaster {
     private static final String ACTION = "RebalancedCluster";
     private static final Duration PERIOD = Duration.ofMillis(500);
 
-    /// A gateway that was cut off from the store ignores older requests.
+    /// A gateway that starts, or was cut off from the store for longer, ignores older requests. Any other gateway
+    /// follows each new request, whatever time it has.
     private static final Duration VALIDITY = Duration.ofMinutes(5);
 
     private static final int REQUESTS_MAX = 500;
@@ -28,9 +29,12 @@ public final class RebalanceRequestBroadcaster {
     private final Store store;
     private final Ticker ticker;
     private final Consumer<ClusterName> rebalance;
-    private List<ActivityLogEntry.SavedEntry> seen = List.of();
+    private Set<ActivityLogEntry.SavedEntry> seen = Set.of();
     private @Nullable CompletableFuture<ActivityLogEntry.Page> reading;
     private long counterRead = -1;
+
+    /// When it last knew all requests; null before the first read.
+    private @Nullable Long upToDateNanos;
 
     public RebalanceRequestBroadcaster(Store store, Ticker ticker, Consumer<ClusterName> rebalance) {
         this.store = store;
@@ -63,21 +67,28 @@ public final class RebalanceRequestBroadcaster {
             }
         }
         long counter = store.changeCounters().clusters();
-        if (reading == null && counter != counterRead && store.availability().reachable()) {
+        if (reading != null || !store.availability().reachable()) {
+            return;
+        }
+        if (counter == counterRead) {
+            upToDateNanos = ticker.nanos();
+        } else {
             counterRead = counter;
-            long from = ticker.epochMillis() - VALIDITY.toMillis();
             var query = new ActivityLogEntry.Query(
-                    Set.of(OBJECT_TYPE), "", ACTION, "", from, Long.MAX_VALUE, Long.MAX_VALUE, REQUESTS_MAX);
+                    Set.of(OBJECT_TYPE), "", ACTION, "", 0, Long.MAX_VALUE, Long.MAX_VALUE, REQUESTS_MAX);
             reading = store.read(rows -> rows.activity(query));
         }
     }
 
     private void onRead(List<ActivityLogEntry.SavedEntry> requests) {
+        boolean wasAway = upToDateNanos == null || ticker.nanos() - upToDateNanos > VALIDITY.toNanos();
+        long from = wasAway ? ticker.epochMillis() - VALIDITY.toMillis() : 0;
         for (var request : requests) {
-            if (!seen.contains(request)) {
+            if (!seen.contains(request) && request.createdEpochMillis() >= from) {
                 rebalance.accept(new ClusterName(request.entry().object()));
             }
         }
-        seen = requests;
+        seen = Set.copyOf(requests);
+        upToDateNanos = ticker.nanos();
     }
 }

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the order of drains and undrains at gateways whose wall clocks differ by hours.
 class DrainOrderTest {
@@ -155,6 +157,44 @@ class DrainOrderTest {
         store.reportReadOnly();
 
         assertThat(first.holds.target(director(1))).isNull();
+    }
+
+    @Test
+    void aDrainLastsItsTimeAtEachGateway() {
+        drainFor(60);
+        second.poll();
+
+        assertDrainEndsIn(60);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void ofTwoDrainsTheShorterCountsAlthoughAllClocksAreSetBetweenThem(int hours) {
+        drainFor(60);
+        second.poll();
+        time.stepWallClock(Duration.ofHours(hours));
+
+        drainFor(90);
+        second.poll();
+        assertDrainEndsIn(60);
+
+        drainFor(30);
+        second.poll();
+        assertDrainEndsIn(30);
+    }
+
+    private void drainFor(int seconds) {
+        first.holds
+                .drain(AUTHOR, director(1), Duration.ofSeconds(seconds), false, Set.of())
+                .join();
+    }
+
+    private void assertDrainEndsIn(int seconds) {
+        assertThat(List.of(first, second))
+                .map(each ->
+                        each.states.deadline(director(1), HoldReason.OPERATOR).orElseThrow())
+                .map(deadline -> Duration.ofNanos(deadline.untilNanos() - time.nanos()))
+                .containsOnly(Duration.ofSeconds(seconds));
     }
 
     private void reportStopping() {

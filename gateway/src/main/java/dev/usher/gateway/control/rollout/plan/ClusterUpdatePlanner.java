@@ -49,6 +49,12 @@ public final class ClusterUpdatePlanner {
         if (!state.lease().holder().isEmpty() && now - state.lease().expiresMillis() > ABANDONED_MILLIS) {
             rollout = rollout.withIntent(rollout.intent().withPauseReason("it had no coordinator for over an hour"));
         }
+        var step = state.openStep();
+        long gapMillis = state.lease().gapMillis(now);
+        if (step != null && gapMillis != 0) {
+            // Only the time under a lease counts for a step, so a clock that is set neither ends nor prolongs it.
+            rollout = rollout.withStep(step.enter(step.state(), step.sinceMillis() + gapMillis));
+        }
         var decision = planner.next(rollout, cluster, due != null, now);
         var next = state.withLease(lease).withRollout(decision.rollout());
         if (decision.rollout().hasEnded()) {

@@ -25,8 +25,18 @@ public record CoordinatorLease(String holder, long epoch, long term, long expire
         }
     }
 
+    /// A clock that was set back by more than its duration ends it too.
     public boolean isValid(long now) {
-        return now < expiresMillis;
+        return Math.abs(now - renewedMillis()) < DURATION_MILLIS;
+    }
+
+    /// How far `now` lies outside its time, as the clock was set or nobody has renewed it; negative if before.
+    long gapMillis(long now) {
+        return holder.isEmpty() ? 0 : now - Math.clamp(now, renewedMillis(), expiresMillis);
+    }
+
+    private long renewedMillis() {
+        return expiresMillis - DURATION_MILLIS;
     }
 
     /// Renews the lease or takes it; returns this one if another gateway keeps it.

@@ -150,7 +150,7 @@ record RolloutPlanner(RolloutGates gates) {
         var last = rollout.steps().getLast();
         boolean soaked = last.state() == State.DONE
                 && (rollout.isUpdating() || last.change().rollback());
-        return !soaked && now - last.sinceMillis() < RETURN_MILLIS;
+        return !soaked && Math.abs(now - last.sinceMillis()) < RETURN_MILLIS;
     }
 
     private static Rollout beginStep(Rollout rollout, VersionChange change, long now) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// One attempt to change the version of one Director. *Immutable.*
 ///
 /// @param number counts the steps of the rollout from 1
-/// @param sinceMillis when it entered its state
+/// @param sinceMillis when it entered its state, moved by the time since then in which no lease was valid
 /// @param unconfirmedGateways those that had not confirmed the drain by its timeout; null until the drain has finished
 /// @param problem why it did not succeed; else empty
 /// @param output what the sidecar's update driver printed

@@ -24,6 +24,9 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
 
     private static final long GATEWAY_EXPIRY_MILLIS = 86_400_000;
 
+    /// A heartbeat further ahead is from before the clock was set back, and would keep a dead gateway alive.
+    private static final long HEARTBEAT_AHEAD_MILLIS_MAX = 120_000;
+
     private static final String PUT_CLOSED_CONNECTIONS = """
             insert into closure (token, gateway, connections) values (?, ?, ?)
             on conflict (token, gateway) do update set connections = excluded.connections""";
@@ -127,6 +130,7 @@ final class SqlInternalStateTransaction extends SqlReadTransaction implements In
                 address,
                 SettingsLevels.CURRENT);
         sql.update("delete from gateway where seen < " + now + " - ?", GATEWAY_EXPIRY_MILLIS);
+        sql.update("update gateway set seen = " + now + " where seen > " + now + " + ?", HEARTBEAT_AHEAD_MILLIS_MAX);
     }
 
     @Override

@@ -242,4 +242,24 @@ class SqliteStoreIT extends AnyStoreIT {
                     .hasMessageContaining("activity is only added to");
         }
     }
+
+    @Test
+    void aHeartbeatFromBeforeTheClockWasSetBackAges() throws Exception {
+        recordHeartbeatOf("dead a");
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file());
+                var statement = connection.createStatement()) {
+            statement.execute("update gateway set seen = seen + 3600000");
+            recordHeartbeatOf("live b");
+            statement.execute("update gateway set seen = seen - 60000");
+        }
+
+        assertThat(get(store().read(ReadTransaction::activeGateways))).isEmpty();
+    }
+
+    private void recordHeartbeatOf(String gateway) throws Exception {
+        get(store().writeInternalState(rows -> {
+            rows.recordHeartbeat(gateway, "");
+            return gateway;
+        }));
+    }
 }

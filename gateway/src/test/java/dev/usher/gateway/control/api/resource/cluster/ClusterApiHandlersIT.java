@@ -150,7 +150,9 @@ class ClusterApiHandlersIT {
                 .store()
                 .<List<DrainRow>>read(ReadTransaction::drains)
                 .join();
-        assertThat(saved).extracting(DrainRow::deadlineEpochMillis).containsExactly(now + 600_000);
+        assertThat(saved)
+                .map(row -> row.deadlineEpochMillis() - row.createdEpochMillis())
+                .containsExactly(600_000L);
         assertThat(call("POST", "/directors/director-1/undrain", null, null).statusCode())
                 .isEqualTo(200);
         assertThat(get("/directors/director-1").getString("deadline"))
