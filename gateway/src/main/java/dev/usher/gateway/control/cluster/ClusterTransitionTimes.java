@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
@@ -10,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// When this gateway saw clusters and sidecars change, in milliseconds since the epoch. *Thread-safe:* synchronised.
+/// When this gateway saw clusters and sidecars change, by the wall clock as it is set now.
+/// *Thread-safe:* synchronised.
 public final class ClusterTransitionTimes {
     /// Beyond it the oldest is forgotten; deleted Directors leave in no other way.
     static final int DISCONNECTIONS_MAX = 10_000;
 
-    private final Ticker ticker;
+    private final SteadyClock clock;
     private final long started;
     private final LinkedHashMap<DirectorName, Long> disconnections = new LinkedHashMap<>();
     private Map<ClusterName, Times> clusters = Map.of();
@@ -33,29 +35,29 @@ public final class ClusterTransitionTimes {
     }
 
     ClusterTransitionTimes(Ticker ticker) {
-        this.ticker = ticker;
-        this.started = ticker.epochMillis();
+        this.clock = new SteadyClock(ticker);
+        this.started = clock.millis();
     }
 
     public long started() {
-        return started;
+        return clock.toEpochMillis(started);
     }
 
     /// When the control stream of its sidecar last ended; null if it has not since the gateway started.
     public synchronized @Nullable Long disconnected(DirectorName director) {
-        return disconnections.get(director);
+        return toEpochMillis(disconnections.get(director));
     }
 
     /// When the cluster appeared, or got settings with which it forms again; now if it has yet to appear.
     public synchronized long configured(ClusterName cluster) {
         var times = clusters.get(cluster);
-        return times == null ? ticker.epochMillis() : times.configured;
+        return clock.toEpochMillis(times == null ? clock.millis() : times.configured);
     }
 
     /// When its sidecars were given another revision to run.
     public synchronized long revised(ClusterName cluster) {
         var times = clusters.get(cluster);
-        return Math.max(configured(cluster), times == null ? 0 : times.revised);
+        return Math.max(configured(cluster), times == null ? 0 : clock.toEpochMillis(times.revised));
     }
 
     public synchronized boolean hadQuorumSinceConfigured(ClusterName cluster) {
@@ -66,11 +68,15 @@ public final class ClusterTransitionTimes {
     /// Null while it has a quorum, and before its first.
     public synchronized @Nullable Long quorumLost(ClusterName cluster) {
         var times = clusters.get(cluster);
-        return times == null ? null : times.quorumLost;
+        return times == null ? null : toEpochMillis(times.quorumLost);
+    }
+
+    private @Nullable Long toEpochMillis(@Nullable Long steadyMillis) {
+        return steadyMillis == null ? null : Long.valueOf(clock.toEpochMillis(steadyMillis));
     }
 
     synchronized void onDisconnected(DirectorName director) {
-        disconnections.putLast(director, ticker.epochMillis());
+        disconnections.putLast(director, clock.millis());
         if (disconnections.size() > DISCONNECTIONS_MAX) {
             disconnections.pollFirstEntry();
         }
@@ -87,7 +93,7 @@ public final class ClusterTransitionTimes {
             var coordination = List.<Object>of(cluster.enabled(), tls.enabled(), tls.certificate(), addresses);
             if (!coordination.equals(times.coordination)) {
                 times.coordination = coordination;
-                times.configured = ticker.epochMillis();
+                times.configured = clock.millis();
                 times.reachedQuorum = false;
             }
             next.put(cluster.name(), times);
@@ -99,7 +105,7 @@ public final class ClusterTransitionTimes {
         var times = clusters.get(cluster);
         if (times != null && times.revision != revision) {
             times.revision = revision;
-            times.revised = ticker.epochMillis();
+            times.revised = clock.millis();
         }
     }
 
@@ -108,7 +114,7 @@ public final class ClusterTransitionTimes {
         if (times != null && times.quorum != quorum) {
             times.quorum = quorum;
             times.reachedQuorum |= quorum;
-            times.quorumLost = quorum ? null : ticker.epochMillis();
+            times.quorumLost = quorum ? null : clock.millis();
         }
     }
 }

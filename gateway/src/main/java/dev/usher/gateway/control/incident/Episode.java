@@ -15,6 +15,7 @@ final class Episode {
     private final Incident.Kind kind;
     private long startedEpochMillis = Long.MAX_VALUE;
     private long endedEpochMillis;
+    private long steppedMillis;
     private long amount;
     private long lastStep = Long.MIN_VALUE;
     private String cause = "";
@@ -23,7 +24,9 @@ final class Episode {
     private Finding.Subject subject = Finding.Subject.GATEWAY;
 
     /// One step of the sampler, whose number is higher than that of the step before it.
-    record Period(long step, long startEpochMillis, long endEpochMillis) {}
+    ///
+    /// @param steppedMillis how far the wall clock has been set so far
+    record Period(long step, long startEpochMillis, long endEpochMillis, long steppedMillis) {}
 
     Episode(String id, String gateway, Incident.Kind kind) {
         this.id = id;
@@ -32,6 +35,11 @@ final class Episode {
     }
 
     void add(Period period, long more) {
+        if (lastStep != Long.MIN_VALUE) {
+            startedEpochMillis += period.steppedMillis - steppedMillis;
+            endedEpochMillis += period.steppedMillis - steppedMillis;
+        }
+        steppedMillis = period.steppedMillis;
         startedEpochMillis = Math.min(startedEpochMillis, period.startEpochMillis);
         endedEpochMillis = Math.max(endedEpochMillis, period.endEpochMillis);
         lastStep = period.step;

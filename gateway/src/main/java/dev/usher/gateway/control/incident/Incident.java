@@ -65,7 +65,11 @@ public record Incident(
 
     /// The later of two states of one incident.
     Incident orLater(Incident other) {
-        return other.endedEpochMillis > endedEpochMillis || other.amount > amount ? other : this;
+        return other.amount > amount
+                        || other.endedEpochMillis > endedEpochMillis
+                                && (other.amount == amount || kind == Kind.UNCLEAN_END)
+                ? other
+                : this;
     }
 
     Incident withCause(String other) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.incident;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.GatewayInstance;
@@ -70,7 +71,7 @@ public final class IncidentLog {
 
     /// Call it once, before [#start].
     public void observe(GatewayOverview overview) {
-        var tracker = new IncidentTracker(self, overview);
+        var tracker = new IncidentTracker(self, overview, new SteadyClock(ticker));
         onStep(List.of(), tracker.ifKilled());
         overview.afterEachStep(() -> {
             var grown = tracker.onStep();

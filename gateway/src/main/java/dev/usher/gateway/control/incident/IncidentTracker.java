@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.incident;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -16,12 +17,14 @@ import java.util.stream.Collectors;
 final class IncidentTracker {
     private final GatewayInstance self;
     private final GatewayOverview overview;
+    private final SteadyClock clock;
     private final Map<ListenerName, ListenerEpisodes> listeners = new HashMap<>();
     private long episodes;
 
-    IncidentTracker(GatewayInstance self, GatewayOverview overview) {
+    IncidentTracker(GatewayInstance self, GatewayOverview overview, SteadyClock clock) {
         this.self = self;
         this.overview = overview;
+        this.clock = clock;
     }
 
     /// Must be called once for each step. Returns the incidents that have begun or grown.
@@ -78,7 +81,7 @@ final class IncidentTracker {
     }
 
     private ListenerEpisodes episodesOf(ListenerFigures listener) {
-        return listeners.computeIfAbsent(listener.name(), _ -> new ListenerEpisodes(overview, this::newEpisode));
+        return listeners.computeIfAbsent(listener.name(), _ -> new ListenerEpisodes(overview, clock, this::newEpisode));
     }
 
     private Episode newEpisode(Incident.Kind kind) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.incident;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// *Not thread-safe.*
 final class ListenerEpisodes {
     private final GatewayOverview overview;
+    private final SteadyClock clock;
     private final Function<Incident.Kind, Episode> newEpisode;
 
     /// By trouble, by the clusters on their fallback, or by the kind for the spool. The figures bound their number.
@@ -28,8 +30,9 @@ final class ListenerEpisodes {
     private long step;
     private Map<String, Double> shares = Map.of();
 
-    ListenerEpisodes(GatewayOverview overview, Function<Incident.Kind, Episode> newEpisode) {
+    ListenerEpisodes(GatewayOverview overview, SteadyClock clock, Function<Incident.Kind, Episode> newEpisode) {
         this.overview = overview;
+        this.clock = clock;
         this.newEpisode = newEpisode;
     }
 
@@ -154,7 +157,10 @@ final class ListenerEpisodes {
     private Episode.Period period(ListenerFigures listener, int age) {
         long now = overview.measuredEpochMillis();
         return new Episode.Period(
-                step - age, now - millisOf(listener.last(age + 1)), now - millisOf(listener.last(age)));
+                step - age,
+                now - millisOf(listener.last(age + 1)),
+                now - millisOf(listener.last(age)),
+                clock.steppedMillis());
     }
 
     private static long millisOf(List<ListenerFigures.Step> steps) {

@@ -124,7 +124,7 @@ public final class StoreCopyWriter implements AutoCloseable {
         var before = lastWritten;
         return before == null
                 || !before.copy().equals(copy.copy())
-                || copy.confirmedEpochMillis() - before.confirmedEpochMillis() >= CONFIRM_INTERVAL.toMillis();
+                || Math.abs(copy.confirmedEpochMillis() - before.confirmedEpochMillis()) >= CONFIRM_INTERVAL.toMillis();
     }
 
     private void logOnce(Exception problem) {

@@ -110,7 +110,7 @@ public final class GatewayReportWriter {
             if (nowNanos - before.cleanUpDueNanos < 0) {
                 return new Progress(parts, before.cleanUpDueNanos, localEnd, storeEnd);
             }
-            long oldest = storeEnd - TRAFFIC_KEPT_TIME.toMillis();
+            long oldest = transaction.databaseEpochMillis() - TRAFFIC_KEPT_TIME.toMillis();
             transaction.gatewayReports().removeBefore(oldest, oldest / STEP_MILLIS);
             return new Progress(parts, nowNanos + REFRESH_INTERVAL.toNanos(), localEnd, storeEnd);
         });

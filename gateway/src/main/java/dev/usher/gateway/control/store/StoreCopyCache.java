@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public final class StoreCopyCache {
 
     private final Store store;
     private final Ticker ticker;
+    private final SteadyClock clock;
     private volatile @Nullable CachedCopy cached;
 
     /// @param confirmedEpochMillis when the store last had exactly these rows; later changes may be missing
@@ -36,11 +38,12 @@ public final class StoreCopyCache {
 
     /// @param readFromStore whether this process read it from the store, so that its counters can be
     /// compared with the store's
-    private record CachedCopy(StoreCopy copy, long confirmedEpochMillis, boolean readFromStore) {}
+    private record CachedCopy(StoreCopy copy, long confirmedSteadyMillis, boolean readFromStore) {}
 
     public StoreCopyCache(Store store, Ticker ticker) {
         this.store = store;
         this.ticker = ticker;
+        this.clock = new SteadyClock(ticker);
     }
 
     /// Reads all rows of a copy; pass it to [Store#read]. Tokens and Devices, which may be 100,000 each, are those
@@ -109,12 +112,12 @@ public final class StoreCopyCache {
 
     /// Replaces the copy by one that was just read from the store.
     public void updateFromStore(StoreCopy copy) {
-        cached = new CachedCopy(copy, copy.readEpochMillis(), true);
+        cached = new CachedCopy(copy, copy.readEpochMillis() - clock.steppedMillis(), true);
     }
 
     /// Uses a copy that an earlier process wrote to its file, until the store can be read.
     public void updateFromFile(ConfirmedCopy saved) {
-        cached = new CachedCopy(saved.copy, saved.confirmedEpochMillis, false);
+        cached = new CachedCopy(saved.copy, saved.confirmedEpochMillis - clock.steppedMillis(), false);
     }
 
     /// Returns the newest copy; null if there is none yet.
@@ -131,14 +134,14 @@ public final class StoreCopyCache {
     }
 
     private ConfirmedCopy confirm(CachedCopy newest) {
+        long read = clock.toEpochMillis(newest.confirmedSteadyMillis);
         if (!newest.readFromStore) {
-            return new ConfirmedCopy(newest.copy, newest.confirmedEpochMillis);
+            return new ConfirmedCopy(newest.copy, read);
         }
         var availability = store.availability();
-        long confirmed = newest.copy.matches(store.changeCounters())
-                ? epochMillis(availability.lastSuccessNanos())
-                : newest.confirmedEpochMillis;
-        return new ConfirmedCopy(newest.copy, Math.max(newest.confirmedEpochMillis, confirmed));
+        long confirmed =
+                newest.copy.matches(store.changeCounters()) ? epochMillis(availability.lastSuccessNanos()) : read;
+        return new ConfirmedCopy(newest.copy, Math.max(read, confirmed));
     }
 
     /// Whether the store has changed since the copy was read, or this process has not read the store yet.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.count;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
@@ -34,6 +35,7 @@ public final class SenderTable {
     private final ListenerName listener;
     private final int accountsMax;
     private final Ticker ticker;
+    private final SteadyClock wallClock;
 
     /// Concurrent, so that readers need no lock.
     private final ConcurrentHashMap<IpAddress, Entry> entries = new ConcurrentHashMap<>();
@@ -58,6 +60,7 @@ public final class SenderTable {
         this.listener = listener;
         this.accountsMax = accountsMax;
         this.ticker = ticker;
+        this.wallClock = new SteadyClock(ticker);
     }
 
     synchronized DeviceAccount acquire(IpAddress source) {
@@ -135,11 +138,12 @@ public final class SenderTable {
 
     /// Only for the sampler.
     public void endStep(long epochMillis) {
+        long steadyMillis = epochMillis - wallClock.steppedMillis();
         clockNanos += ListenerFigures.STEP.toNanos();
         boolean full = entries.size() >= AGENTS_MAX;
         entries.values().removeIf(each -> {
             boolean makesRoom = full && each.account == null && !each.sightings.isSteady();
-            each.sightings.endStep(clockNanos, epochMillis, makesRoom ? KNOWN_NANOS_IF_FULL : KNOWN_NANOS);
+            each.sightings.endStep(clockNanos, steadyMillis, makesRoom ? KNOWN_NANOS_IF_FULL : KNOWN_NANOS);
             return each.account == null && !each.sightings.isKnown();
         });
     }
@@ -147,8 +151,8 @@ public final class SenderTable {
     /// Only for the sampler.
     public List<SilentSender> silent() {
         return entries.entrySet().stream()
-                .flatMap(each ->
-                        Stream.ofNullable(each.getValue().sightings.ifSilent(each.getKey(), listener, clockNanos)))
+                .flatMap(each -> Stream.ofNullable(
+                        each.getValue().sightings.ifSilent(each.getKey(), listener, clockNanos, wallClock)))
                 .toList();
     }
 

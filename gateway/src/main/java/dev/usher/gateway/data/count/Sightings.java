@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.count;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.SilentSender;
@@ -20,7 +21,7 @@ final class Sightings {
     private volatile int steps;
     private @Nullable SendingGaps gaps;
     private long lastNanos;
-    private long lastEpochMillis;
+    private long lastSteadyMillis;
 
     void note() {
         if (!seen) {
@@ -37,7 +38,7 @@ final class Sightings {
     }
 
     /// @param keptNanos after so long without data the address is a stranger again
-    void endStep(long clockNanos, long epochMillis, long keptNanos) {
+    void endStep(long clockNanos, long steadyMillis, long keptNanos) {
         if (seen) {
             if (steps > 0) {
                 gaps = gaps == null ? new SendingGaps(lastNanos) : gaps;
@@ -46,7 +47,7 @@ final class Sightings {
             steps = Math.min(STEADY_STEPS, steps + 1);
             seen = false;
             lastNanos = clockNanos;
-            lastEpochMillis = epochMillis;
+            lastSteadyMillis = steadyMillis;
         } else if (clockNanos - lastNanos >= keptNanos) {
             steps = 0;
             gaps = null;
@@ -55,10 +56,13 @@ final class Sightings {
 
     /// Null unless it has sent steadily, and has stopped.
     @Nullable
-    SilentSender ifSilent(IpAddress address, ListenerName listener, long clockNanos) {
+    SilentSender ifSilent(IpAddress address, ListenerName listener, long clockNanos, SteadyClock wallClock) {
         return gaps != null && isSteady() && gaps.isUnusual(clockNanos - lastNanos + 1)
                 ? new SilentSender(
-                        address.toString(), listener, lastEpochMillis, TimeUnit.NANOSECONDS.toMillis(gaps.usualNanos()))
+                        address.toString(),
+                        listener,
+                        wallClock.toEpochMillis(lastSteadyMillis),
+                        TimeUnit.NANOSECONDS.toMillis(gaps.usualNanos()))
                 : null;
     }
 }

@@ -18,7 +18,7 @@ final class AccessLogRateLimiter {
 
     /// Entries less than this late count for the current second; later ones mean that the clock was set
     /// back.
-    private static final int LATE_SECONDS_MAX = 5;
+    static final int LATE_SECONDS_MAX = 5;
 
     private final ConcurrentHashMap<RejectionCause, CauseCounter> counters = new ConcurrentHashMap<>();
 

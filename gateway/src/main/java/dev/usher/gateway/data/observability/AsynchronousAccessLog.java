@@ -167,8 +167,11 @@ final class AsynchronousAccessLog implements AccessLog {
         for (var entry = queue.poll(); entry != null; entry = queue.poll()) {
             found++;
             long entrySecond = TimeUnit.MILLISECONDS.toSeconds(entry.startedAtMillis());
-            if (entrySecond > currentSecond) {
-                if (currentSecond > 0) {
+            long endSecond =
+                    entrySecond + TimeUnit.NANOSECONDS.toSeconds(entry.timings().totalNanos());
+            boolean clockWasSetBack = currentSecond - endSecond >= AccessLogRateLimiter.LATE_SECONDS_MAX;
+            if (entrySecond > currentSecond || clockWasSetBack) {
+                if (currentSecond > 0 && !clockWasSetBack) {
                     addSuppressedCounts();
                 }
                 currentSecond = entrySecond;

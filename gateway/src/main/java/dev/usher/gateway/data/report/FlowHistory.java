@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.report;
 
+import dev.usher.foundation.time.SteadyClock;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.verdict.HistorySpan;
 import dev.usher.gateway.core.verdict.ListenerFlow;
 import java.util.Map;
@@ -9,8 +11,13 @@ import java.util.TreeMap;
 final class FlowHistory {
     private final HistorySpan span;
     private final TreeMap<Long, ListenerFlow> steps = new TreeMap<>();
+    private final SteadyClock clock;
 
-    FlowHistory(HistorySpan span) {
+    /// By how many steps the flows have moved with the wall clock.
+    private long movedSteps;
+
+    FlowHistory(HistorySpan span, Ticker ticker) {
+        this.clock = new SteadyClock(ticker);
         this.span = span;
     }
 
@@ -26,6 +33,17 @@ final class FlowHistory {
             steps.merge(step, flow.times((double) overlap / millis), ListenerFlow::plus);
         }
         retainSpan(last);
+    }
+
+    /// Lets the flows keep their age when the clock was set. To be called whenever the end of the history moves.
+    void followClock() {
+        long move = Math.round((double) clock.steppedMillis() / span.stepMillis) - movedSteps;
+        if (move != 0) {
+            var before = new TreeMap<>(steps);
+            steps.clear();
+            before.forEach((step, flow) -> steps.put(step + move, flow));
+            movedSteps += move;
+        }
     }
 
     private void retainSpan(long last) {

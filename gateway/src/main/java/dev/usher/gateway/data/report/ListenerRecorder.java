@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.report;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
@@ -37,6 +38,7 @@ final class ListenerRecorder {
     private final ListenerMeters meters;
     private final ArrayDeque<ListenerFigures.Step> steps = new ArrayDeque<>();
     private final ArrayDeque<ListenerTally> present = new ArrayDeque<>();
+    private final Ticker ticker;
     private final Map<HistorySpan, FlowHistory> histories = new EnumMap<>(HistorySpan.class);
     private TrafficUnit unit = TrafficUnit.REQUESTS;
     private List<ClusterName> clusters = List.of();
@@ -50,6 +52,7 @@ final class ListenerRecorder {
 
     ListenerRecorder(ListenerContext listener) {
         this.name = listener.name;
+        this.ticker = listener.ticker;
         this.meters = listener.meters;
     }
 
@@ -59,6 +62,7 @@ final class ListenerRecorder {
     }
 
     ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool, boolean shortOfMemory) {
+        histories.values().forEach(FlowHistory::followClock);
         long kernelDrops = meters.kernelDrops();
         boolean empty =
                 meters.counts.isStepEmpty(kernelDrops) && (spool == null || spool.state() == SpoolBacklog.State.EMPTY);
@@ -168,7 +172,7 @@ final class ListenerRecorder {
     }
 
     FlowHistory history(HistorySpan span) {
-        return histories.computeIfAbsent(span, FlowHistory::new);
+        return histories.computeIfAbsent(span, _ -> new FlowHistory(span, ticker));
     }
 
     Stream<Finding> missingSeparator() {

@@ -11,10 +11,13 @@ import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IncidentTrackerTest {
     private static final Trouble DENIED = new Trouble(false, "acl_denied", TrafficUnit.MESSAGES, null);
@@ -146,6 +149,20 @@ class IncidentTrackerTest {
         IntStream.range(0, 2000).forEach(i -> senders.add("small" + i, 1));
 
         assertThat(senders.largest()).hasSize(10).startsWith(new Incident.Sender("large", 50));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void anIncidentKeepsItsLengthWhenTheClockIsSet(int hours) {
+        process.loses(2);
+
+        time.stepWallClock(Duration.ofHours(hours));
+        process.loses(2);
+
+        assertThat(process.incidents())
+                .singleElement()
+                .extracting(Incident::startedEpochMillis, Incident::endedEpochMillis)
+                .containsExactly(start + Duration.ofHours(hours).toMillis(), time.epochMillis());
     }
 
     private static SenderRate sender(String address, double rate) {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreCopyCacheTest {
 
@@ -24,7 +27,8 @@ class StoreCopyCacheTest {
                 default -> throw new UnsupportedOperationException(method.getName());
             });
 
-    private final StoreCopyCache cache = new StoreCopyCache(store, new FakeTicker());
+    private final FakeTicker time = new FakeTicker();
+    private final StoreCopyCache cache = new StoreCopyCache(store, time);
 
     /// Otherwise a read right after a change shows the state before it.
     @Test
@@ -35,6 +39,16 @@ class StoreCopyCacheTest {
 
         assertThat(cache.currentIfUpToDate()).isNull();
         assertThat(Objects.requireNonNull(cache.currentIfUpToDate()).copy()).isEqualTo(copy(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aCopyKeepsItsAgeWhenTheClockIsSet(int hours) {
+        cache.updateFromFile(new StoreCopyCache.ConfirmedCopy(copy(1), time.epochMillis() - 3_000));
+
+        time.stepWallClock(Duration.ofHours(hours));
+
+        assertThat(cache.age(Objects.requireNonNull(cache.current()))).hasSeconds(3);
     }
 
     private static StoreCopy copy(long changes) {

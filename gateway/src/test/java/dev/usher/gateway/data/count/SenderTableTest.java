@@ -6,6 +6,7 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SilentSender;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SenderTableTest {
     private static final IpAddress STEADY = IpAddress.v4(1);
 
-    private final SenderTable senders = new SenderTable(SampleFigures.LISTENER, 100, new FakeTicker());
+    private final FakeTicker time = new FakeTicker();
+    private final SenderTable senders = new SenderTable(SampleFigures.LISTENER, 100, time);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
@@ -67,6 +69,16 @@ class SenderTableTest {
         }
 
         assertThat(senders.silent()).extracting(SilentSender::address).containsExactly("0.0.0.2");
+    }
+
+    @Test
+    void aSilenceKeepsItsLengthWhenTheClockIsSet() {
+        sendSteadily(1);
+        pass(3);
+
+        time.stepWallClock(Duration.ofHours(1));
+
+        assertThat(senders.silent()).map(SilentSender::lastSeenEpochMillis).containsExactly(3_600_000L);
     }
 
     private void sendAsDevice(int address) {

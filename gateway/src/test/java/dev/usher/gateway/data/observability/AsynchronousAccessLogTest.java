@@ -142,6 +142,21 @@ class AsynchronousAccessLogTest {
         log.close();
     }
 
+    @Test
+    void suppressedEntriesAreReportedByAClockThatWasSetBack() throws IOException {
+        var file = folder.resolve("access.log");
+        var log = AccessLog.open(new AccessLogSettings(Format.TEXT, file));
+        long hourBefore = SampleAccessLogEntries.NOON - 3_600_000;
+        log.write(SampleAccessLogEntries.rejectedConnection(SampleAccessLogEntries.NOON, RejectionCause.ACL_DENIED));
+
+        for (int i = 0; i <= AccessLogRateLimiter.LINES_PER_SECOND; i++) {
+            log.write(SampleAccessLogEntries.rejectedConnection(hourBefore, RejectionCause.ACL_DENIED));
+        }
+        log.close();
+
+        assertThat(Files.readAllLines(file).getLast()).contains("T11:00:00").endsWith("suppressed=1");
+    }
+
     private static void write(AccessLogFile file, String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.US_ASCII);
         file.write(bytes, 0, bytes.length);

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.api.server;
 import static dev.usher.gateway.control.api.operation.ApiOperation.get;
 import static dev.usher.gateway.control.api.operation.ApiOperation.immediate;
 
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.OpenApiYaml;
 import dev.usher.gateway.control.api.operation.ApiOperation;
@@ -53,7 +54,8 @@ final class ApiOperationTable {
                 .operations());
         operations.addAll(new LinkApiHandlers(authentication.logins()).operations());
         operations.add(new EndSessionsApiHandler(vertx, dependencies).operation());
-        operations.add(new StatusApiHandler(vertx, reader, dependencies).operation());
+        operations.add(
+                new StatusApiHandler(vertx, reader, dependencies, new SteadyClock(dependencies.ticker())).operation());
         operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));
         operations.add(new EventStreamApiHandler(vertx, dependencies.events(), authentication).operation());
         operations.add(new RebalanceApiHandler(vertx, dependencies).operation());

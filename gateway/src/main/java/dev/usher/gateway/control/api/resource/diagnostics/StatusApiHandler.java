@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.api.resource.diagnostics;
 
 import dev.usher.foundation.pem.ValidityPeriod;
+import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.control.api.operation.ApiOperation;
@@ -31,7 +32,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Shows the status of this gateway, without the parts that the user may not read. *Thread-safe.*
-public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDependencies dependencies) {
+public record StatusApiHandler(
+        Vertx vertx, InventoryReader reader, AdminApiDependencies dependencies, SteadyClock clock) {
 
     private static final int LISTED_ROW_PROBLEMS_MAX = 20;
 
@@ -92,7 +94,7 @@ public record StatusApiHandler(Vertx vertx, InventoryReader reader, AdminApiDepe
                 .flatMap(cluster -> cluster.directors().stream())
                 .toList();
         long up = directors.stream().filter(view.statuses()::isUp).count();
-        long uptimeMillis = dependencies.ticker().epochMillis() - gatewayInfo.startedEpochMillis();
+        long uptimeMillis = clock.millis() - gatewayInfo.startedEpochMillis();
         var checks = new LinkedHashMap<String, Boolean>();
         for (var check : dependencies.readinessChecks()) {
             checks.put(check.name(), check.condition().getAsBoolean());
