@@ -1,5 +1,6 @@
 package dev.usher.gateway.testkit;
 
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -54,11 +55,20 @@ public final class StubDirector implements AutoCloseable {
             while (connection.request() != null) {
                 ConnectionFaults.await(
                         name + " may answer, or the gateway has closed the connection",
-                        () -> release.getCount() == 0 || closed(connection.socket()));
+                        () -> isReleasedSoon(release) || closed(connection.socket()));
                 connection.socket().setSoTimeout(0);
                 connection.ok(name);
             }
         });
+    }
+
+    /// Hundreds of connections that only polled would starve the other virtual threads.
+    private static boolean isReleasedSoon(CountDownLatch release) {
+        try {
+            return release.await(50, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static boolean closed(Socket socket) {
