@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.message;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.net.UrlPathNormaliser;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.EnumSet;
 
 /// The bytes of an [HttpHead], and where its header fields are in them. It is a superclass so that parser and writers
@@ -54,6 +55,12 @@ public abstract sealed class HeaderFields permits HttpHead {
     /// Whether the value of field `i` equals `text` (lower case), ignoring case.
     boolean valueIs(int i, String text) {
         return HttpCharacters.equalsIgnoreCase(bytes, valueStart[i], valueEnd[i], text);
+    }
+
+    /// Whether field `i` has the same value as the first one of that name (lower case).
+    boolean equalsFirst(int i, String name) {
+        int first = indexOf(name, 0);
+        return Arrays.equals(bytes, valueStart[i], valueEnd[i], bytes, valueStart[first], valueEnd[first]);
     }
 
     public String value(int i) {

@@ -323,7 +323,8 @@ public final class HttpHeadParser {
                 head.hasWebSocketUpgrade = !repeated && head.valueIs(i, "websocket");
                 yield true;
             }
-            case AUTHORIZATION, X_API_KEY -> check(head, RequestRule.CREDENTIALS, !repeated || !head.isRequest);
+            case AUTHORIZATION, X_API_KEY ->
+                !repeated || !head.isRequest || check(head, RequestRule.CREDENTIALS, head.equalsFirst(i, field.text));
             default -> true;
         };
     }

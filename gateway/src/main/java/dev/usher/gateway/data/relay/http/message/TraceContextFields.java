@@ -11,10 +11,15 @@ public final class TraceContextFields {
     private TraceContextFields() {}
 
     /// The values of all fields of that name (lower case), joined by commas; null if there is none.
+    /// A field that repeats the first is left out.
     public static @Nullable String value(HttpHead request, String name) {
         String value = null;
         for (int i = request.indexOf(name, 0); i >= 0; i = request.indexOf(name, i + 1)) {
-            value = value == null ? request.value(i) : value + "," + request.value(i);
+            if (value == null) {
+                value = request.value(i);
+            } else if (!request.equalsFirst(i, name)) {
+                value += "," + request.value(i);
+            }
         }
         return value;
     }

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.relay.otlp.ExportFormat;
+import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.traces.ExportBodies;
 import dev.usher.gateway.testkit.traces.TraceBatches;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Exports that a sampler takes are not refused for their form.
 class UnusualExportsIT {
@@ -39,6 +42,31 @@ class UnusualExportsIT {
 
             assertThat(reply.status()).isEqualTo(200);
             assertThat(gateway.logEntry(0).detail()).isEqualTo("300 spans in 3 parts");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Content-Type: application/x-protobuf",
+                "content-type: Application/Protobuf; a=\"b,c\", application/x-protobuf",
+                "Content-Encoding: GZIP",
+                "Content-Encoding: identity, x-gzip,",
+                "Authorization: Bearer a"
+            })
+    void aFieldThatSaysTheSameAgainChangesNothing(String line) throws IOException {
+        var body = ExportBodies.gzip(export.toByteArray());
+        try (var gateway = samplers.gateway().start();
+                var sender = RawClient.connect(gateway.port())) {
+            sender.send(
+                    "POST /v1/traces HTTP/1.1\r\nHost: a\r\nContent-Type: application/x-protobuf\r\n",
+                    "Content-Encoding: gzip\r\nAuthorization: Bearer a\r\n",
+                    line + "\r\nContent-Length: " + body.length + "\r\n\r\n");
+            sender.socket().getOutputStream().write(body);
+
+            assertThat(sender.reply().status()).isEqualTo(200);
+            assertThat(gateway.logEntry(0).detail()).isEqualTo("300 spans in 3 parts");
+            samplers.assertWholeTraces(Samplers.spansOf(export));
         }
     }
 
