@@ -19,12 +19,19 @@ public record AdmittedConnection(
         IpAddress peer,
         IpAddress client,
         PresentedCertificate certificate,
+        AtomicBoolean speaksHttp2,
         AtomicBoolean closeRecorded) {
 
     public static AdmittedConnection of(ListenerContext listener, IpAddress peer, IpAddress client) {
         var setup = listener.setup();
         return new AdmittedConnection(
-                listener, setup, peer, client, new PresentedCertificate(setup.clientVerifier()), new AtomicBoolean());
+                listener,
+                setup,
+                peer,
+                client,
+                new PresentedCertificate(setup.clientVerifier()),
+                new AtomicBoolean(),
+                new AtomicBoolean());
     }
 
     /// Whether the client's address is from a proxy that is no longer in `proxy_protocol.accept_from`.
@@ -36,7 +43,9 @@ public record AdmittedConnection(
     /// since later ones, such as a failed handshake, are effects of the close.
     public void recordRejection(StageResult.Rejected<?> rejected, @Nullable String detail) {
         if (!closeRecorded.getAndSet(true)) {
-            listener.recordRejection(peer, client, rejected, setup.certificates() != null, detail);
+            boolean tls = setup.certificates() != null;
+            var protocol = speaksHttp2.get() ? "HTTP/2" + (tls ? " TLS" : "") : listener.protocol(tls);
+            listener.recordRejection(peer, client, rejected, protocol, detail);
         }
     }
 

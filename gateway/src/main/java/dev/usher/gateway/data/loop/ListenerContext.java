@@ -294,7 +294,7 @@ public final class ListenerContext {
     ///
     /// @param detail explains the cause to people; null if there is nothing to add
     public void recordRejection(IpAddress peer, RejectionCause cause, @Nullable String detail) {
-        recordRejection(peer, peer, new StageResult.Rejected<>(cause), false, detail);
+        recordRejection(peer, peer, new StageResult.Rejected<>(cause), protocol(false), detail);
     }
 
     /// The same for a connection of which more is known.
@@ -302,11 +302,11 @@ public final class ListenerContext {
             IpAddress peer,
             IpAddress source,
             StageResult.Rejected<?> rejected,
-            boolean usesTls,
+            String protocol,
             @Nullable String detail) {
         var cause = rejected.cause();
         meters.counts.onConnectionRefused(source, rejected, CloseDetails.troubleCode(cause, detail, isHttp()));
-        var record = newRecord(peer, source, protocol(usesTls))
+        var record = newRecord(peer, source, protocol)
                 .routed(rejected.routed(), false, Token.nameIfJwt(rejected.token()))
                 .response(cause == RejectionCause.PLAIN_HTTP_ON_TLS ? ErrorResponse.status(cause) : 0, null)
                 .build(cause, detail);

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.net.ClientHandshakeFailure;
 import dev.usher.gateway.data.net.UnencryptedAlertReader;
 import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,8 +47,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             case SslHandshakeCompletionEvent handshake
             when handshake.isSuccess() -> {
                 connection.listener().meters.handshakeFinished(true);
-                var session = ctx.pipeline().get(SslHandler.class).engine().getSession();
-                connection.certificate().onHandshake(session);
+                var tls = ctx.pipeline().get(SslHandler.class);
+                connection.certificate().onHandshake(tls.engine().getSession());
+                connection.speaksHttp2().set(UpstreamEndpoint.HTTP2.equals(tls.applicationProtocol()));
                 ctx.pipeline().remove(Limits.class);
                 ctx.pipeline().remove(alerts);
                 ctx.pipeline().remove(this);

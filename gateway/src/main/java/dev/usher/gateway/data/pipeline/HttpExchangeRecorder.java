@@ -112,6 +112,11 @@ record HttpExchangeRecorder(
     }
 
     @Override
+    public void onHttp2() {
+        connection.speaksHttp2().set(true);
+    }
+
+    @Override
     public void onFirstRequest() {
         counter().onFirstRequest();
     }

@@ -133,7 +133,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter implements O
 
     private void reject(IpAddress source, RejectionCause cause, @Nullable String detail) {
         if (channel.isOpen()) {
-            listener.recordRejection(peer, source, new StageResult.Rejected<>(cause), false, detail);
+            listener.recordRejection(peer, source, new StageResult.Rejected<>(cause), listener.protocol(false), detail);
             new OutputShutdown(channel).reset();
         }
     }

@@ -187,4 +187,17 @@ class HttpTimeoutIT {
             assertThat(enough).isNotNull();
         }
     }
+
+    @Test
+    void anHttp2ConnectionWithoutARequestIsLoggedWithItsProtocol() throws Exception {
+        try (var gateway =
+                        TestGatewayOptions.with(StubDirector.answering("one")).start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.nextFrame();
+
+            gateway.passSilence(Duration.ofMinutes(1));
+
+            assertThat(gateway.logEntry(0).protocol()).isEqualTo("HTTP/2");
+        }
+    }
 }

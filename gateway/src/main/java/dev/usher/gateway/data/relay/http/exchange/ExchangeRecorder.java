@@ -37,6 +37,9 @@ public interface ExchangeRecorder {
     /// Called when the gateway closed a connection outside a request.
     void onEnded(RejectionCause cause);
 
+    /// Called when the connection turns out to speak HTTP/2.
+    default void onHttp2() {}
+
     /// Counts a connection that has brought the head of its first request.
     default void onFirstRequest() {}
 

@@ -78,6 +78,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     /// Hands the connection over to a handler for HTTP/2, whose first bytes are `in`.
     void switchToHttp2(ByteBuf in) {
         state = DownstreamState.REPLACED;
+        context.stages().recorder().onHttp2();
         new Http2DownstreamHandler(context, clients, http2).replace(this, channel(), in);
     }
 
