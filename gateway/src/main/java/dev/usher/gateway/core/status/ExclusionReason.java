@@ -21,7 +21,8 @@ public enum ExclusionReason {
     SLOW("its health checks take too long, and others are better"),
     REFUSING("it has lately refused more requests than the others"),
     OTHER_CHANNEL("the request's Splunk HEC channel belongs to another Director"),
-    OTHER_TRACE("the trace belongs to another Director");
+    OTHER_TRACE("the trace belongs to another Director"),
+    OTHER_SESSION("another Director has authenticated the client's connection");
 
     private final String code = name().toLowerCase(Locale.ROOT);
     private final String description;

@@ -66,6 +66,7 @@ public final class DirectorPicker {
         }
         choice.exclude(query.withoutHttp2, ExclusionReason.NO_HTTP2);
         keepChannel(choice, query.channelKey);
+        choice.prefer(query.sessionOwners, ExclusionReason.OTHER_SESSION);
         switch (traffic) {
             case REQUEST, WEBSOCKET -> {
                 service.applyCircuitBreaker(choice);

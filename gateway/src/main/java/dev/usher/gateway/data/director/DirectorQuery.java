@@ -28,6 +28,7 @@ public final class DirectorQuery {
     long hashKey;
     long channelKey;
     long traceOwner;
+    long sessionOwners;
     long withoutHttp2;
     long failed;
     long avoided;
@@ -38,6 +39,7 @@ public final class DirectorQuery {
         traffic = kind;
         hashKey = key;
         hypothetical = false;
+        sessionOwners = 0;
         return http(0, 0).tried(0, 0).reconnectingTo(0);
     }
 
@@ -59,6 +61,12 @@ public final class DirectorQuery {
         traffic = Traffic.TRACE_PART;
         traceOwner = owner;
         channelKey = 0;
+        return this;
+    }
+
+    /// @param owners those that have authenticated the client's connection
+    public DirectorQuery withSessionAt(long owners) {
+        sessionOwners = owners;
         return this;
     }
 

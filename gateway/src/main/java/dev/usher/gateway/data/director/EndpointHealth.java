@@ -35,6 +35,8 @@ public final class EndpointHealth {
     /// Whether the port has sent HTTP/2 settings, and has not answered a handshake in another protocol since.
     public final AtomicBoolean hasSpokenHttp2 = new AtomicBoolean();
 
+    public final HttpConnectionCounts httpConnections = new HttpConnectionCounts();
+
     private final AtomicInteger inFlight = new AtomicInteger();
 
     /// Those in flight that are idle.

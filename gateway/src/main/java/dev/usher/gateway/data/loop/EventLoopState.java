@@ -29,7 +29,6 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /// The connections and exchanges of one event loop, which it tells of snapshots, timeouts, failed Directors and the
@@ -80,8 +79,6 @@ public final class EventLoopState {
             ReconnectTargets targets,
             DirectorConnections directorConnections,
             EventLoop eventLoop) {
-        int count = (int)
-                StreamSupport.stream(netty.eventLoops().spliterator(), false).count();
         this.ticker = shared.ticker();
         this.directorConnections = directorConnections;
         this.condition = condition;
@@ -92,7 +89,7 @@ public final class EventLoopState {
         this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());
         var random = RandomGenerator.of("Xoroshiro128PlusPlus");
         this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies, memory.unfinishedInput);
-        this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop, count);
+        this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop);
         this.clusters =
                 new EventLoopClusters(shared, pools, targets, condition.protocolFailures, this::reauthoriseLater);
         this.tallies = clusters.tallies;

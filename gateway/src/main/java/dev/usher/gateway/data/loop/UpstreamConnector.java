@@ -30,6 +30,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     /// The only Director that may get a part; null for any.
     private @Nullable DirectorRuntimeState owner;
 
+    /// Null for a request without a client's credentials.
+    private @Nullable DirectorSessions sessions;
+
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
 
@@ -39,6 +42,11 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         this.splits = splits;
         this.timeouts = timeouts;
         this.exchange = exchange;
+    }
+
+    public UpstreamConnector within(@Nullable DirectorSessions ofClient) {
+        sessions = ofClient;
+        return this;
     }
 
     /// Calls [HttpExchange#onConnected] or [HttpExchange#reject], now or later.
@@ -77,7 +85,18 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         exchange.requestHead().directorHost = service.hosts()[index];
         exchange.summary().recordLatencyIn(service.poolsOf(index).latency);
         slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
-        service.poolsOf(index).pool(http2, unusual).connect(timeouts.connect(), this);
+        poolOf(service, index, http2, unusual).connect(timeouts.connect(), this);
+    }
+
+    private UpstreamConnectionPool poolOf(ServicePools service, int index, boolean http2, boolean unusual) {
+        var port = service.poolsOf(index);
+        if (sessions == null || !sessions.include(exchange.requestHead(), port)) {
+            return port.pool(http2, unusual);
+        }
+        if (!service.rotation().cluster().cluster().balancing().splitsTraces()) {
+            sessions.keepOnly(service, index);
+        }
+        return sessions.poolAt(port, http2);
     }
 
     /// @param noDirector why no Director can take traces; null if one can
@@ -90,7 +109,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                 clusters,
                 timeouts,
                 exchange.stages().dispatcher(),
-                (part, partOwner) -> connectTo(partOwner, clusters, timeouts, part));
+                (part, partOwner) -> new UpstreamConnector(clusters, null, timeouts, part)
+                        .within(sessions)
+                        .tryOnly(partOwner));
         TraceExport.start(exchange, directors, queue);
     }
 
@@ -102,9 +123,12 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             EventLoopClusters clusters,
             ListenerTimeouts timeouts,
             HttpExchange part) {
-        var connector = new UpstreamConnector(clusters, null, timeouts, part);
-        connector.owner = partOwner;
-        connector.tryNextDirector();
+        new UpstreamConnector(clusters, null, timeouts, part).tryOnly(partOwner);
+    }
+
+    private void tryOnly(@Nullable DirectorRuntimeState partOwner) {
+        owner = partOwner;
+        tryNextDirector();
     }
 
     /// A Director that did not fail, but could not take the request, is picked again only if there is no other.
@@ -113,7 +137,8 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         tried.reindex(service.rotation().cluster());
         var request = exchange.requestHead();
         var query = service.query(exchange.authenticated(), request, unusual)
-                .tried(tried.all() & ~tried.selectableAgain(), tried.selectableAgain());
+                .tried(tried.all() & ~tried.selectableAgain(), tried.selectableAgain())
+                .withSessionAt(sessions == null ? 0 : sessions.directorsOf(service));
         if (owner != null) {
             query.tracePart(service.rotation().cluster().bitsOf(List.of(owner)));
         } else if (!tried.any()) {

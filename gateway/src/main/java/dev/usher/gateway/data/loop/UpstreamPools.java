@@ -16,10 +16,10 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +38,7 @@ public final class UpstreamPools {
     private final HttpRelay http;
     private final Bootstrap bootstrap;
     private final @Nullable KeyManager clientCertificate;
-    private final UpstreamConnectionPool.Limits http1Limits;
-    private final UpstreamConnectionPool.Limits http2Limits;
+    private final int connectionsMax;
     private final Map<PoolKey, EndpointPools> pools = new HashMap<>();
     private final Map<DirectorTls, ClientTlsContexts> tlsContexts = new HashMap<>();
 
@@ -56,31 +55,80 @@ public final class UpstreamPools {
     final class EndpointPools {
         final UpstreamEndpoint endpoint;
         final LatencyHistogram latency = new LatencyHistogram();
-        private final AtomicBoolean hasSpokenHttp2;
-        private UpstreamConnectionPool http1;
-        private UpstreamConnectionPool http2;
-        private UpstreamConnectionPool unusualHttp2;
+        private final EndpointHealth health;
+        private ProtocolPools shared;
 
-        private EndpointPools(UpstreamEndpoint endpoint, AtomicBoolean hasSpokenHttp2) {
-            this.hasSpokenHttp2 = hasSpokenHttp2;
+        /// At most one for each client connection.
+        private final Map<DirectorSessions, ProtocolPools> reserved = new HashMap<>();
+
+        private EndpointPools(UpstreamEndpoint endpoint, EndpointHealth health) {
+            this.health = health;
             this.endpoint = endpoint;
-            createPools();
+            this.shared = createPools(false);
         }
 
-        private void createPools() {
-            http1 = http.newHttp1Pool(endpoint, http1Limits);
-            http2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
-            unusualHttp2 = http.newHttp2Pool(endpoint, http2Limits, hasSpokenHttp2);
+        private ProtocolPools createPools(boolean forOneClient) {
+            var counts = health.httpConnections;
+            var http1Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP1_IDLE, counts, forOneClient);
+            var http2Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP2_IDLE, counts, forOneClient);
+            return new ProtocolPools(
+                    http.newHttp1Pool(endpoint, http1Limits),
+                    http.newHttp2Pool(endpoint, http2Limits, health.hasSpokenHttp2),
+                    http.newHttp2Pool(endpoint, http2Limits, health.hasSpokenHttp2));
         }
 
         /// After a change of address, exchanges in flight finish on their connections, and further ones get new pools.
         private void followAddress() {
             if (endpoint.markOutdatedConnections()) {
-                forEach(UpstreamConnectionPool::closeWhenReleased);
-                createPools();
+                close();
+                shared = createPools(false);
             }
         }
 
+        UpstreamConnectionPool pool(boolean usesHttp2, boolean unusualRequest) {
+            return shared.pool(usesHttp2, unusualRequest);
+        }
+
+        /// Finds or creates the pool that serves only `client`.
+        UpstreamConnectionPool reserve(DirectorSessions client, boolean usesHttp2) {
+            return reserved.computeIfAbsent(client, _ -> createPools(true)).pool(usesHttp2, false);
+        }
+
+        boolean hasReserved(DirectorSessions client) {
+            return reserved.containsKey(client);
+        }
+
+        void closeReserved(DirectorSessions client) {
+            var own = reserved.remove(client);
+            if (own != null) {
+                own.forEach(UpstreamConnectionPool::closeWhenReleased);
+            }
+        }
+
+        private void close() {
+            forEach(UpstreamConnectionPool::closeWhenReleased);
+            reserved.clear();
+        }
+
+        private int connections() {
+            int count = shared.connections();
+            for (var own : reserved.values()) {
+                count += own.connections();
+            }
+            return count;
+        }
+
+        private void forEach(Consumer<UpstreamConnectionPool> action) {
+            shared.forEach(action);
+            if (!reserved.isEmpty()) {
+                // An action may fail a waiting request, whose next attempt changes the map.
+                List.copyOf(reserved.values()).forEach(own -> own.forEach(action));
+            }
+        }
+    }
+
+    private record ProtocolPools(
+            UpstreamConnectionPool http1, UpstreamConnectionPool http2, UpstreamConnectionPool unusualHttp2) {
         UpstreamConnectionPool pool(boolean usesHttp2, boolean unusualRequest) {
             if (!usesHttp2) {
                 return http1;
@@ -88,11 +136,11 @@ public final class UpstreamPools {
             return unusualRequest ? unusualHttp2 : http2;
         }
 
-        private int connections() {
+        int connections() {
             return http1.connections() + http2.connections() + unusualHttp2.connections();
         }
 
-        private void forEach(Consumer<UpstreamConnectionPool> action) {
+        void forEach(Consumer<UpstreamConnectionPool> action) {
             action.accept(http1);
             action.accept(http2);
             action.accept(unusualHttp2);
@@ -100,20 +148,14 @@ public final class UpstreamPools {
     }
 
     public UpstreamPools(
-            HttpRelay http,
-            NettyResources netty,
-            @Nullable KeyManager clientCertificate,
-            EventLoop eventLoop,
-            int eventLoopCount) {
+            HttpRelay http, NettyResources netty, @Nullable KeyManager clientCertificate, EventLoop eventLoop) {
         this.http = http;
         this.clientCertificate = clientCertificate;
         this.bootstrap = UpstreamEndpoint.withSocketOptions(new Bootstrap()
                 .group(eventLoop)
                 .channelFactory(ProcessFiles.sparingReserve(netty.channelFactory()))
                 .disableResolver());
-        int connections = Math.max(1, netty.connectionsPerDirector() / eventLoopCount);
-        this.http1Limits = new UpstreamConnectionPool.Limits(connections, HTTP1_IDLE);
-        this.http2Limits = new UpstreamConnectionPool.Limits(connections, HTTP2_IDLE);
+        this.connectionsMax = netty.connectionsPerDirector();
     }
 
     /// Finds or creates the pools of one port.
@@ -126,13 +168,13 @@ public final class UpstreamPools {
                 endpoint.address().port(),
                 tls);
         used.add(key);
-        return pools.computeIfAbsent(key, _ -> create(key, endpoint.hasSpokenHttp2));
+        return pools.computeIfAbsent(key, _ -> create(key, endpoint));
     }
 
-    private EndpointPools create(PoolKey key, AtomicBoolean hasSpokenHttp2) {
+    private EndpointPools create(PoolKey key, EndpointHealth health) {
         return new EndpointPools(
                 new UpstreamEndpoint(bootstrap, HostLookup.of(key.host), key.port, tlsHandlers(key.tls, key.host)),
-                hasSpokenHttp2);
+                health);
     }
 
     private UpstreamEndpoint.@Nullable TlsHandlerFactory tlsHandlers(@Nullable DirectorTls tls, String host) {
@@ -148,7 +190,7 @@ public final class UpstreamPools {
         pools.entrySet().removeIf(entry -> {
             boolean unused = !used.contains(entry.getKey());
             if (unused) {
-                entry.getValue().forEach(UpstreamConnectionPool::closeWhenReleased);
+                entry.getValue().close();
             }
             return unused;
         });

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.RequestOutcome;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
+import dev.usher.gateway.data.loop.DirectorSessions;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ListenerContext;
@@ -63,7 +64,8 @@ public final class HttpPipeline {
                     state,
                     settings.timeouts(),
                     shared.options().tracer(),
-                    exchange -> copy(listener, state, exchange));
+                    exchange -> copy(listener, state, exchange),
+                    new DirectorSessions());
             // 6. However it ends, it is counted and written to the access log.
             var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
             // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
@@ -129,7 +131,8 @@ public final class HttpPipeline {
             EventLoopState state,
             ListenerTimeouts timeouts,
             @Nullable RequestTracer tracer,
-            Consumer<HttpExchange> copier)
+            Consumer<HttpExchange> copier,
+            DirectorSessions sessions)
             implements RequestDispatcher {
 
         @Override
@@ -149,7 +152,14 @@ public final class HttpPipeline {
                 copier.accept(exchange);
                 startSpan(exchange);
             }
-            new UpstreamConnector(state.clusters, state.splits, timeouts, exchange).tryNextDirector();
+            new UpstreamConnector(state.clusters, state.splits, timeouts, exchange)
+                    .within(sessions)
+                    .tryNextDirector();
+        }
+
+        @Override
+        public void onConnectionEnd() {
+            sessions.close();
         }
 
         private void startSpan(HttpExchange exchange) {

@@ -2093,7 +2093,7 @@ components:
               description: When this gateway last noticed that a backup was restored; null if it has not since its start
     ExclusionReason:
       description: Why a Director does not get an exchange; null if it can
-      enum: [disabled, draining, withdrawn, not_checked, unhealthy, no_service, already_tried, ejected, no_http2, circuit_open, weight_zero, other_zone, rebalancing, hash_load_limit, slow, refusing, other_channel, other_trace, null]
+      enum: [disabled, draining, withdrawn, not_checked, unhealthy, no_service, already_tried, ejected, no_http2, circuit_open, weight_zero, other_zone, rebalancing, hash_load_limit, slow, refusing, other_channel, other_trace, other_session, null]
     Explanation:
       type: object
       description: Its other keys are those of the access log

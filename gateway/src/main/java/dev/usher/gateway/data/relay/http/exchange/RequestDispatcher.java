@@ -30,4 +30,7 @@ public interface RequestDispatcher {
     ///
     /// @param reason why it failed, if it did
     default void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {}
+
+    /// Called when the client's connection will bring no more requests.
+    default void onConnectionEnd() {}
 }

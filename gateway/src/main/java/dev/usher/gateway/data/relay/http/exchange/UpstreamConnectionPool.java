@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.HttpConnectionCounts;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import java.time.Duration;
@@ -8,9 +9,15 @@ import java.time.Duration;
 /// Connections of one event loop to one port of one Director, for one protocol. *Confined to one event loop.*
 public abstract class UpstreamConnectionPool {
 
-    /// @param connections limit of open connections, idle ones included
+    /// @param connections limit of connections in use, and of idle ones, for all pools with the same `counts`
     /// @param idleTimeout after which an unused connection is closed
-    public record Limits(int connections, Duration idleTimeout) {}
+    /// @param reserved whether the pool serves one client connection, for which its first connection never expires
+    public record Limits(int connections, Duration idleTimeout, HttpConnectionCounts counts, boolean reserved) {
+        /// For a pool that is counted by itself.
+        public Limits(int connections, Duration idleTimeout) {
+            this(connections, idleTimeout, new HttpConnectionCounts(), false);
+        }
+    }
 
     /// Receives the outcome of [#connect].
     public interface ConnectCallback {
@@ -23,7 +30,7 @@ public abstract class UpstreamConnectionPool {
 
     protected final HttpEventLoopState loop;
     protected final UpstreamEndpoint endpoint;
-    private final Limits limits;
+    protected final Limits limits;
     protected int openCount;
 
     /// Whether connections are closed as soon as they have no exchange.
@@ -62,13 +69,12 @@ public abstract class UpstreamConnectionPool {
     }
 
     protected boolean isFull() {
-        return openCount >= limits.connections();
+        return limits.counts().hasInUse(limits.connections());
     }
 
     protected ConnectFailure limitReached() {
         return new ConnectFailure(
-                RejectionCause.OVERLOADED,
-                "connections: " + openCount + " (expected: fewer than " + limits.connections() + ")");
+                RejectionCause.OVERLOADED, "connections in use: " + limits.connections() + " (expected: fewer)");
     }
 
     protected boolean hasExpired(long idleSinceNanos) {

@@ -22,20 +22,25 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
     private final KeepAliveProbe keepAlive = new KeepAliveProbe();
 
+    /// The connection of a reserved pool that the Director has authenticated. It is used first, and never in [#idle].
+    private @Nullable Http1UpstreamHandler session;
+
+    private boolean sessionIdle;
+
     public Http1ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
         super(loop, endpoint, limits);
     }
 
     @Override
     public void connect(Duration timeout, ConnectCallback callback) {
-        var connection = takeIdle();
-        if (connection == null && isFull()) {
-            keepAlive.forget();
+        if (isFull()) {
+            callback.onConnectFailure(limitReached());
+            return;
         }
+        limits.counts().addInUse(1);
+        var connection = takeIdle();
         if (connection != null) {
             callback.onConnected(connection);
-        } else if (isFull()) {
-            callback.onConnectFailure(limitReached());
         } else {
             open(timeout, callback);
         }
@@ -49,6 +54,10 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
     /// Takes an idle connection out of the pool; null when there is none.
     private @Nullable Http1UpstreamHandler takeIdle() {
+        if (session != null && sessionIdle && session.channel().isActive()) {
+            sessionIdle = false;
+            return session;
+        }
         var connection = idle.pollLast();
         while (connection != null && !connection.channel().isActive()) {
             connection = idle.pollLast();
@@ -57,16 +66,21 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     }
 
     private void open(Duration timeout, ConnectCallback callback) {
-        openCount++;
+        addOpen(1);
         var connection = new Http1UpstreamHandler(loop, this);
         endpoint.open(connection, UpstreamEndpoint.HTTP1, timeout, failure -> {
             if (failure != null) {
-                openCount--;
+                addOpen(-1);
+                limits.counts().addInUse(-1);
                 callback.onConnectFailure(failure);
                 return;
             }
             connection.channel().closeFuture().addListener(_ -> {
-                openCount--;
+                addOpen(-1);
+                if (connection.equals(session)) {
+                    session = null;
+                    limits.counts().addReserved(-1);
+                }
                 if (idle.remove(connection)) {
                     keepAlive.forget();
                 }
@@ -75,11 +89,26 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
         });
     }
 
+    private void addOpen(int change) {
+        openCount += change;
+        limits.counts().addOpen(change);
+    }
+
+    boolean isReserved() {
+        return limits.reserved();
+    }
+
     /// Takes back a connection, or closes it.
     ///
     /// @param reusable whether another exchange may use it
     void release(Http1UpstreamHandler connection, boolean reusable) {
-        if (reusable && !closed) {
+        limits.counts().addInUse(-1);
+        boolean stays = reusable && !closed;
+        if (stays && isReserved() && (session == null || connection.equals(session))) {
+            limits.counts().addReserved(session == null ? 1 : 0);
+            session = connection;
+            sessionIdle = true;
+        } else if (stays && !limits.counts().hasMoreIdleThan(limits.connections())) {
             connection.idleSinceNanos = loop.clock.nanos();
             idle.addLast(connection);
         } else {
@@ -109,6 +138,10 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
     @Override
     public void closeIdle() {
+        if (session != null && sessionIdle) {
+            sessionIdle = false;
+            session.channel().close();
+        }
         keepAlive.forget();
         while (!idle.isEmpty()) {
             idle.removeFirst().channel().close();

@@ -339,6 +339,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         input.release();
         if (state != DownstreamState.REPLACED) {
             context.stages().recorder().onDisconnected();
+            context.stages().dispatcher().onConnectionEnd();
         }
     }
 

@@ -261,11 +261,11 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         var newBody = withoutBody ? ProxiedMessageBody.ofLength(0) : ProxiedMessageBody.of(head);
         body = newBody;
         // A faulty Director may still send a body where there must be none; it would be taken for the next
-        // response.
+        // response. A reserved connection has a session to lose, and no other client to harm.
         closeAfterResponse = head.hasConnectionClose
                 || head.isHttp10
                 || newBody.endsWithConnection()
-                || exchange.headRequest
+                || exchange.headRequest && !pool.isReserved()
                 || withoutBody && (head.chunked || head.contentLength > 0);
         exchange.onResponseHead(head, !newBody.hasUnknownLength(), bodyBytesHere);
     }

@@ -121,7 +121,11 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     }
 
     /// Some servers allow more data only when a request's body was processed, so one slow request could delay all.
+    /// A reserved pool stays with the connection that was authenticated.
     private @Nullable Http2UpstreamHandler usable() {
+        if (limits.reserved() && !ready.isEmpty() && ready.getFirst().takesStreams()) {
+            return ready.getFirst();
+        }
         var best = leastLoaded();
         return best != null && (best.flow.hasSendWindow() || !mayOpenAnother()) ? best : null;
     }
@@ -138,17 +142,31 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     private void open(Duration timeout) {
 
-        openCount++;
+        addOpen(1);
         var connection = new Http2UpstreamHandler(loop, http2, this, endpoint.encrypted(), timeout);
         connecting.add(connection);
         endpoint.open(connection, UpstreamEndpoint.HTTP2, timeout, failure -> {
             if (failure != null) {
-                openCount--;
+                addOpen(-1);
                 onConnectFailure(connection, failure, failure.cause() == RejectionCause.DIRECTOR_WITHOUT_HTTP2);
             } else {
-                connection.channel().closeFuture().addListener(_ -> openCount--);
+                connection.channel().closeFuture().addListener(_ -> addOpen(-1));
             }
         });
+    }
+
+    /// The first connection is not counted, as it may be idle for long. The others close soon when they are.
+    private void addOpen(int change) {
+        if (Math.max(openCount, openCount + change) > 1) {
+            limits.counts().addOpen(change);
+            limits.counts().addInUse(change);
+        }
+        openCount += change;
+    }
+
+    @Override
+    protected boolean isFull() {
+        return openCount > 0 && super.isFull();
     }
 
     /// A Director that accepts no further connection may still take requests on those that it has.
@@ -243,7 +261,8 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
         for (var connection : List.copyOf(ready)) {
             boolean surplus = !connection.equals(ready.getFirst())
                     && loop.ticker.nanos() - connection.idleSinceNanos >= SURPLUS_IDLE.toNanos();
-            if (connection.streams.isEmpty() && (surplus || hasExpired(connection.idleSinceNanos))) {
+            boolean expired = !limits.reserved() && hasExpired(connection.idleSinceNanos);
+            if (connection.streams.isEmpty() && (surplus || expired)) {
                 connection.closeWhenIdle();
             }
         }

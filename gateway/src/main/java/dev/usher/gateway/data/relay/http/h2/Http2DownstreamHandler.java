@@ -491,5 +491,6 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
         uncountRequests(1);
         clients.remove(Objects.requireNonNull(registration));
         context.stages().recorder().onDisconnected();
+        context.stages().dispatcher().onConnectionEnd();
     }
 }

@@ -15,6 +15,9 @@ public abstract sealed class HeaderFields permits HttpHead {
     /// Limited because each field is compared with each connection option.
     static final int CONNECTION_OPTIONS_MAX = 64;
 
+    /// How the schemes begin that authenticate a connection. The first stands for Negotiate and Nego2.
+    private static final String[] CONNECTION_SCHEMES = {"nego", "ntlm", "kerberos", "credssp"};
+
     /// The message; a zero byte follows it, at which every scan ends, and then a generated request id.
     public byte[] bytes;
     public int fieldCount;
@@ -100,6 +103,21 @@ public abstract sealed class HeaderFields permits HttpHead {
             }
         }
         return found;
+    }
+
+    /// Whether the Director gets a credential that it may apply to later requests on the same connection.
+    public boolean authenticatesConnection() {
+        for (int i = 0; i < fieldCount; i++) {
+            if (field[i] != KnownHeader.AUTHORIZATION || withheld[i]) {
+                continue;
+            }
+            for (var scheme : CONNECTION_SCHEMES) {
+                if (HttpCharacters.startsWith(bytes, valueStart[i], valueEnd[i], scheme)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /// The hash key of the first field of that name (lower case); 0 if there is none, or Connection lists it.

@@ -87,7 +87,7 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
     }
 
     @Test
-    void theWatchedConnectionMakesRoomInAFullPool() {
+    void theWatchedConnectionDoesNotCountAsInUse() {
         use(8);
         pass(4);
 
