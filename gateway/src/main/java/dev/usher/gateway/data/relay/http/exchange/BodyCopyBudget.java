@@ -10,6 +10,9 @@ public final class BodyCopyBudget {
     private final BooleanSupplier memoryPlentiful;
     private final AtomicLong usedBytes = new AtomicLong();
 
+    /// The bytes that have begun to wait for slow Directors, and that their event loops have not reported yet.
+    final AtomicLong heldBytesGrowth = new AtomicLong();
+
     /// @param memoryPlentiful nothing is granted while it is false
     public BodyCopyBudget(long bytesMax, BooleanSupplier memoryPlentiful) {
         this.bytesMax = bytesMax;

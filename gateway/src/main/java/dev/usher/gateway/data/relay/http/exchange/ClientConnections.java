@@ -30,7 +30,7 @@ public final class ClientConnections {
     /// @param newHeldBytesMax how many bytes of one connection may wait for slow Directors
     public void checkTimeouts(boolean memoryShort, int newHeldBytesMax) {
         loop.heldBytesMax = newHeldBytesMax;
-        loop.heldBytesGrowth = 0;
+        loop.resetHeldBytesGrowth();
         long now = loop.clock.exactNanos();
         pendingBytes = 0;
         // Backwards, as a connection may remove itself.

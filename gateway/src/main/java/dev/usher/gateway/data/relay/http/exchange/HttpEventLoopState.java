@@ -36,7 +36,7 @@ public final class HttpEventLoopState {
     public int heldBytesMax;
 
     /// By how much those of all connections have grown since memory was last added up.
-    public long heldBytesGrowth;
+    private long heldBytesGrowth;
 
     /// Null while bytes cannot be spliced. The thread that binds the first plain listener sets it.
     public volatile @Nullable SocketSplicer splicer;
@@ -58,6 +58,22 @@ public final class HttpEventLoopState {
     /// The most to read from a client at once, which a stalled connection then holds. Less with little free memory.
     public int readBytesMax() {
         return Integer.highestOneBit(Math.clamp(heldBytesMax / 32, 64 << 10, 256 << 10));
+    }
+
+    public void addHeldBytes(long difference) {
+        if (difference != 0) {
+            heldBytesGrowth += difference;
+            bodyCopies.heldBytesGrowth.addAndGet(difference);
+        }
+    }
+
+    /// The growth on all event loops together.
+    public long totalHeldBytesGrowth() {
+        return bodyCopies.heldBytesGrowth.get();
+    }
+
+    void resetHeldBytesGrowth() {
+        addHeldBytes(-heldBytesGrowth);
     }
 
     /// Gives the head that was parsed last to its exchange, which returns it with [#recycle].

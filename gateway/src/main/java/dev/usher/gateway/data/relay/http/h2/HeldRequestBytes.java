@@ -15,7 +15,7 @@ final class HeldRequestBytes {
 
     private static final int FACTOR_MAX = 8;
 
-    /// Between two checks of the memory, all connections together may add so many times the limit of one.
+    /// Between two checks of the memory, the gateway's connections may add so many times the limit of one.
     private static final long GROWTH_FACTOR = 4;
 
     /// So low a limit means that memory is short.
@@ -34,12 +34,13 @@ final class HeldRequestBytes {
 
     void add(int difference) {
         bytes += difference;
-        loop.heldBytesGrowth += difference;
+        loop.addHeldBytes(difference);
         lastChangeNanos = loop.clock.nanos();
     }
 
     boolean isWithinLimit() {
-        return fits() && (bytes <= FIXED_UP_TO_BYTES || loop.heldBytesGrowth <= GROWTH_FACTOR * loop.heldBytesMax);
+        return fits()
+                && (bytes <= FIXED_UP_TO_BYTES || loop.totalHeldBytesGrowth() <= GROWTH_FACTOR * loop.heldBytesMax);
     }
 
     private boolean fits() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.data.relay.http.TestRelays;
+import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
+import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,5 +27,18 @@ class HeldRequestBytesTest {
         assertThat(new HeldRequestBytes(relay.loop).isWithinLimit()).isTrue();
         relay.clients.checkTimeouts(false, MIB);
         assertThat(connections).allMatch(HeldRequestBytes::isWithinLimit);
+    }
+
+    @Test
+    void manyEventLoopsCannotFillTheMemoryBetweenTwoChecks() {
+        var shared = new BodyCopyBudget(MIB, () -> true);
+        var connections = Stream.generate(() ->
+                        new HeldRequestBytes(new HttpEventLoopState(new FakeTicker(), new Random(7), MIB, shared)))
+                .limit(10)
+                .toList();
+
+        connections.forEach(held -> held.add(MIB / 2));
+
+        assertThat(connections).noneMatch(HeldRequestBytes::isWithinLimit);
     }
 }
