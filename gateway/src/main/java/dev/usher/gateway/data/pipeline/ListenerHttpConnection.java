@@ -89,6 +89,11 @@ final class ListenerHttpConnection implements AcceptedConnection {
     }
 
     @Override
+    public void addRequest() {
+        listener.limiter.add(connection.client());
+    }
+
+    @Override
     public void removeRequests(int count) {
         listener.limiter.remove(connection.client(), count);
     }

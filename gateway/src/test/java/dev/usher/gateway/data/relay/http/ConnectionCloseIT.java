@@ -159,7 +159,7 @@ class ConnectionCloseIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void aTlsCloseNotifyEndsTheExchange(String version) throws Exception {
+    void aTlsCloseNotifyEndsAnExchangeWithoutAnUpload(String version) throws Exception {
         var director = StubDirector.scripted("one", stub -> {
             stub.request();
             stub.awaitEnd();
@@ -167,7 +167,7 @@ class ConnectionCloseIT {
         try (var store = certificates();
                 var gateway = TestGatewayOptions.with(director).tls(store).start();
                 var client = RawClient.connectTls(gateway.port(), authority.clientContext(), version)) {
-            client.send(POST + "Content-Length: 2\r\n\r\nab");
+            client.send(GET);
             ConnectionFaults.await(
                     "the request arrived", () -> !director.received().isEmpty());
             client.halfClose();

@@ -67,6 +67,9 @@ public class RejectingStages implements AcceptedConnection, RequestAuthoriser, R
     }
 
     @Override
+    public void addRequest() {}
+
+    @Override
     public void removeRequests(int count) {}
 
     @Override

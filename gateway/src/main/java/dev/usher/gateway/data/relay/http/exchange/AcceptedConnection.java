@@ -37,6 +37,9 @@ public interface AcceptedConnection {
     @Nullable
     RejectionCause tryAddRequest();
 
+    /// Counts a request that outlasts the connection, whatever the limits say.
+    void addRequest();
+
     /// Called when fewer requests share the connection.
     void removeRequests(int count);
 }

@@ -244,7 +244,9 @@ final class Http1ClientStream implements ClientStream {
 
     @Override
     public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
-        keepAlive &= !context.stages().connection().closesAfterResponse() && canDiscardRequest();
+        keepAlive &= !context.stages().connection().closesAfterResponse()
+                && !connection.hasDeparted()
+                && canDiscardRequest();
         var out = output.startMessage(768, 0);
         return ErrorResponse.of(
                         cause, detail, style, requestId, context.loop().random.nextInt())
@@ -300,7 +302,7 @@ final class Http1ClientStream implements ClientStream {
 
     @Override
     public boolean isWritable() {
-        return output.channel().isWritable();
+        return connection.isWritable();
     }
 
     @Override

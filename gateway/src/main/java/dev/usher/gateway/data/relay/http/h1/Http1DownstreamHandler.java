@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
+import dev.usher.gateway.data.relay.http.exchange.DepartedUploads;
 import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
@@ -36,6 +37,13 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     private @Nullable Http1ClientStream stream;
     private DownstreamState state = DownstreamState.HEAD;
     private boolean discardsBeforeTls;
+
+    /// Whether the client has gone, and the whole uploads that it has left are served without it.
+    private boolean departed;
+
+    /// Whether those uploads have taken the closed channel's place in the event loop's list and the listener's limits.
+    private boolean outlastsChannel;
+
     final Http1RequestReader input;
 
     final DownstreamTimeout timeout;
@@ -60,6 +68,15 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     Channel channel() {
         return stream().output.channel();
+    }
+
+    boolean hasDeparted() {
+        return departed;
+    }
+
+    /// What is written to a client that has gone is discarded.
+    boolean isWritable() {
+        return channel().isWritable() || departed;
     }
 
     @Override
@@ -129,7 +146,9 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     private void lingerIfInputEnded() {
-        if (stream().reading.inputClosed()
+        if (departed) {
+            closeUnlessUploading();
+        } else if (stream().reading.inputClosed()
                 && state == DownstreamState.HEAD
                 && (input.isEmpty() || channel().isWritable() && !input.isPausing())) {
             linger();
@@ -138,6 +157,10 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     /// Half-closes after the last write, and reads on for a while: a reset could destroy the response.
     void linger() {
+        if (departed) {
+            close();
+            return;
+        }
         if (state == DownstreamState.BODY && context.settings().tls() != null) {
             discardsBeforeTls = true;
             channel().pipeline().addFirst(new Discarder());
@@ -169,6 +192,11 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         if (state != DownstreamState.CLOSED) {
             state = DownstreamState.CLOSED;
             channel().close();
+            if (outlastsChannel) {
+                context.stages().connection().removeRequests(1);
+                // The caller may still read the input.
+                channel().eventLoop().execute(this::release);
+            }
         }
     }
 
@@ -208,6 +236,9 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
         var exchange = stream().exchange;
         if (exchange != null) {
             exchange.checkDeadlines(now);
+        }
+        if (departed) {
+            closeUnlessUploading();
         }
         var expired = timeout.expired(now, memoryShort && pendingBytes() > 0);
         if (expired == null) {
@@ -249,7 +280,7 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        boolean writable = ctx.channel().isWritable();
+        boolean writable = isWritable();
         var exchange = stream().exchange;
         onProgress();
         if (exchange != null) {
@@ -301,9 +332,26 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     private void onDisconnect() {
+        if (!departed) {
+            departed = true;
+            stream().reading.onInputClosed();
+            if (state == DownstreamState.HEAD && input.hadRequest()) {
+                resumeReading();
+            }
+            closeUnlessUploading();
+            channel().close();
+        }
+    }
+
+    private void closeUnlessUploading() {
         var exchange = stream().exchange;
+        if ((state == DownstreamState.RESPONSE && DepartedUploads.tryContinue(exchange))
+                || (state == DownstreamState.HEAD && input.isPausing())) {
+            return;
+        }
         if (exchange != null) {
             exchange.onClientDisconnect();
+            stream().exchange = null;
         }
         close();
     }
@@ -327,18 +375,29 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        state = DownstreamState.CLOSED;
         onDisconnect();
-        stream().exchange = null;
+        if (state != DownstreamState.CLOSED) {
+            outlastsChannel = true;
+            context.stages().connection().addRequest();
+        }
         ctx.fireChannelInactive();
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        clients.remove(Objects.requireNonNull(registration));
-        input.release();
+        if (!outlastsChannel) {
+            release();
+        }
         if (state != DownstreamState.REPLACED) {
             context.stages().recorder().onDisconnected();
+        }
+    }
+
+    private void release() {
+        clients.remove(Objects.requireNonNull(registration));
+        input.release();
+        stream().output.discard();
+        if (state != DownstreamState.REPLACED) {
             context.stages().dispatcher().onConnectionEnd();
         }
     }

@@ -91,7 +91,7 @@ final class Http1RequestReader {
     /// Takes the next part of `in`. False if nothing more can be taken now.
     private boolean processSome(ByteBuf in) {
         return switch (connection.state()) {
-            case HEAD -> connection.channel().isWritable() && tryStartRequest() ? readHead(in) : pauseReading();
+            case HEAD -> connection.isWritable() && tryStartRequest() ? readHead(in) : pauseReading();
             case BODY, WEB_SOCKET, DISCARD_BODY -> {
                 connection.stream().relayBody(in);
                 yield true;

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.http.h2;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.ClientStream;
+import dev.usher.gateway.data.relay.http.exchange.DepartedUploads;
 import dev.usher.gateway.data.relay.http.exchange.DownstreamTimeout;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
@@ -35,6 +36,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     /// Null after the exchange has ended; then the rest of the response may still be queued.
     private @Nullable RelayedExchange exchange;
 
+    private @Nullable DepartedStream departed;
     private boolean headRequest;
     private boolean grpc;
     private boolean headSent;
@@ -187,22 +189,33 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     @Override
     void onReset(long error) {
-        onPeerLost();
+        if (exchange != null) {
+            exchange.onClientDisconnect();
+            forgetExchange();
+        }
     }
 
     @Override
     void onPeerLost() {
-        if (exchange != null) {
-            exchange.onClientDisconnect();
-            exchange = null;
+        if (exchange != null && DepartedUploads.tryContinue(exchange)) {
+            departed = new DepartedStream(this, exchange, client.clients);
+        } else {
+            onReset(Http2Error.CANCEL.code());
         }
+    }
+
+    private void forgetExchange() {
+        if (exchange != null && departed != null) {
+            departed.release();
+        }
+        exchange = null;
     }
 
     @Override
     void onPeerError(String problem) {
         if (exchange != null) {
             exchange.onClientError(problem);
-            exchange = null;
+            forgetExchange();
         }
     }
 
@@ -234,7 +247,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
             exchange.checkDeadlines(now);
         }
         var expired = timeout.expired(now, memoryShort && !isWritable());
-        if (closed() || expired == null) {
+        if ((closed() && departed == null) || expired == null) {
             return;
         }
         if (exchange == null) {
@@ -298,11 +311,10 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     private void sendHead(int status, HttpHead response) {
-        if (closed()) {
-            return;
+        if (!closed()) {
+            headSent = status >= 200;
+            client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
         }
-        headSent = status >= 200;
-        client.writer().writeHeaders(id, Http2HeadWriter.response(response, status, client.http2), false);
         var grpcStatus = grpc ? GrpcFields.status(response) : null;
         if (grpcStatus != null && exchange != null) {
             exchange.summary().setGrpcStatus(grpcStatus, response.bytes, response.length);
@@ -416,7 +428,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     /// Early frames are held however much the Director could take, so their window is not refilled.
     @Override
     public void setReading(boolean enabled) {
-        if (exchange != null) {
+        if (exchange != null && !closed()) {
             setReceiving(enabled && earlyFrames == null);
         }
     }
@@ -440,12 +452,12 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     @Override
     public void onExchangeEnd() {
         boolean webSocket = exchange instanceof WebSocketExchange;
-        exchange = null;
+        forgetExchange();
         timeout.startIdleTimeout();
         if (webSocket) {
             sendEnd(NO_TRAILER);
         }
-        if (localEnded()) {
+        if (localEnded() && !closed()) {
             close();
         }
     }
@@ -463,7 +475,7 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
 
     @Override
     public void abort(RejectionCause cause) {
-        exchange = null;
+        forgetExchange();
         if (grpc && !closed() && !localEnded()) {
             endWithGrpcStatus(cause, ErrorResponse.detail(cause), null);
             return;

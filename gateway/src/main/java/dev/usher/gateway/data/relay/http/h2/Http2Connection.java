@@ -106,6 +106,8 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
     public void handlerAdded(ChannelHandlerContext ctx) {
         writer = new Http2FrameWriter(ctx.channel(), http2.flushQueue);
         input = new ChannelReading(ctx.channel());
+        // A peer that has closed may have left whole messages, which a failed write must not discard.
+        ctx.channel().config().setAutoClose(false);
     }
 
     /// Sends what was relayed for the exchange to its other side, once everything that has arrived here is read.
@@ -210,6 +212,13 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
         writer().flush();
         closeAfterLastFrame();
         endStreams();
+    }
+
+    /// After a failed write, the end of the input closes the connection.
+    void closeUnlessWriteFailed() {
+        if (closing || channel().unsafe().outboundBuffer() != null) {
+            channel().close();
+        }
     }
 
     /// Closes the connection after everything that was written to it.
@@ -395,6 +404,8 @@ abstract class Http2Connection extends SimpleChannelInboundHandler<ByteBuf> impl
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         closing = true;
+        reading = false;
+        flushExchanges();
         endStreams();
         ctx.fireChannelInactive();
     }

@@ -477,7 +477,7 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (NetworkErrorDetector.causedByPeer(cause) || closing()) {
-            ctx.close();
+            closeUnlessWriteFailed();
         } else {
             context.recordClose(context.stages().recorder().onInternalError(cause));
             closeWithError(Http2Error.INTERNAL_ERROR, "internal error of the gateway");
