@@ -323,8 +323,7 @@ public final class HttpHeadParser {
                 head.hasWebSocketUpgrade = !repeated && head.valueIs(i, "websocket");
                 yield true;
             }
-            case AUTHORIZATION, X_API_KEY ->
-                !repeated || !head.isRequest || check(head, RequestRule.CREDENTIALS, head.equalsFirst(i, field.text));
+            case AUTHORIZATION, X_API_KEY -> check(head, RequestRule.CREDENTIALS, !repeated || !head.isRequest);
             default -> true;
         };
     }

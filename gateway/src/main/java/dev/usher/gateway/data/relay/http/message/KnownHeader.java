@@ -35,7 +35,7 @@ public enum KnownHeader {
     private static final int NAME_LENGTH_MAX = 22;
     private static final KnownHeader[][] BY_LENGTH = byLength();
 
-    final String text;
+    private final String text;
 
     KnownHeader(String text) {
         this.text = text;

@@ -17,7 +17,7 @@ public enum RequestRule {
             "Content-Length and Transfer-Encoding must not be spelled with an underscore or other punctuation."),
     HOST("Host must appear once, as a host with an optional port."),
     EXPECT("Expect must be 100-continue."),
-    CREDENTIALS("Authorization and X-API-Key must each have at most one value."),
+    CREDENTIALS("Authorization and X-API-Key must each appear at most once."),
     CHUNK_SIZE("A chunk must begin with a size of at most 15 hexadecimal digits, and CR LF."),
     CHUNK_EXTENSION("A chunk extension must have at most 1024 bytes, and no control characters."),
     CHUNK_END("A chunk must be as long as its size says, and end with CR LF."),

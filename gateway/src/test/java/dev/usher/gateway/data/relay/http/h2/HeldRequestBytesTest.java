@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.h2;
 
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
@@ -33,7 +34,7 @@ class HeldRequestBytesTest {
     void manyEventLoopsCannotFillTheMemoryBetweenTwoChecks() {
         var shared = new BodyCopyBudget(MIB, () -> true);
         var connections = Stream.generate(() ->
-                        new HeldRequestBytes(new HttpEventLoopState(new FakeTicker(), new Random(7), MIB, shared)))
+                        new HeldRequestBytes(new HttpEventLoopState(new FakeTicker(), new Random(7), MIB, shared, new UnfinishedInputBudget(MIB))))
                 .limit(10)
                 .toList();
 

@@ -51,8 +51,7 @@ class UnusualExportsIT {
                 "Content-Type: application/x-protobuf",
                 "content-type: Application/Protobuf; a=\"b,c\", application/x-protobuf",
                 "Content-Encoding: GZIP",
-                "Content-Encoding: identity, x-gzip,",
-                "Authorization: Bearer a"
+                "Content-Encoding: identity, x-gzip,"
             })
     void aFieldThatSaysTheSameAgainChangesNothing(String line) throws IOException {
         var body = ExportBodies.gzip(export.toByteArray());
@@ -60,7 +59,7 @@ class UnusualExportsIT {
                 var sender = RawClient.connect(gateway.port())) {
             sender.send(
                     "POST /v1/traces HTTP/1.1\r\nHost: a\r\nContent-Type: application/x-protobuf\r\n",
-                    "Content-Encoding: gzip\r\nAuthorization: Bearer a\r\n",
+                    "Content-Encoding: gzip\r\n",
                     line + "\r\nContent-Length: " + body.length + "\r\n\r\n");
             sender.socket().getOutputStream().write(body);
 
