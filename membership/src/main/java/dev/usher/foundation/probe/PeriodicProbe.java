@@ -10,6 +10,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ public final class PeriodicProbe implements RepeatedCheck {
     /// Shared, as a limit of this machine concerns all targets.
     private static final LogThrottle LOCAL_LIMITS = new LogThrottle(Ticker.system());
 
+    /// Servers such as syslog-ng log each connection that they see. So a healthy target of a `tcp` check gets one TLS
+    /// handshake in this time, and the checks between only connect.
+    private static final Duration HANDSHAKE_INTERVAL = Duration.ofSeconds(1);
+
     private final TimedProbe probe;
     private final ProbeIntervalAndThresholds schedule;
     private final Timers timers;
@@ -35,6 +40,12 @@ public final class PeriodicProbe implements RepeatedCheck {
 
     private volatile @Nullable KeptConnection kept;
     private volatile Runnable whileDown = () -> {};
+
+    /// Null unless it is a `tcp` check with TLS.
+    private volatile @Nullable TimedProbe withoutHandshake;
+
+    private final AtomicBoolean doubted = new AtomicBoolean();
+    private long checksUntilHandshake;
     private HealthEvidence evidence = HealthEvidence.NONE;
     private @Nullable ScheduledTask timer;
     private long lastDurationNanos;
@@ -93,6 +104,11 @@ public final class PeriodicProbe implements RepeatedCheck {
         };
         var periodicProbe = new PeriodicProbe(probe, schedule, timers, executor, listener);
         periodicProbe.kept = kept;
+        if (target instanceof ProbeTarget.Tcp tcp && tcp.tls() != null) {
+            var plain = new ProbeTarget.Tcp(tcp.host(), tcp.port(), null);
+            periodicProbe.withoutHandshake =
+                    new TimedProbe(timeout -> new Probe(plain, timeout, ticker).run(), timeouts, ticker, timers);
+        }
         var host = HostLookup.of(target.host());
         periodicProbe.whileDown = () -> host.onDown(target.port());
         periodicProbe.checkNow();
@@ -103,6 +119,7 @@ public final class PeriodicProbe implements RepeatedCheck {
     /// running, another one follows, since the running one may have been answered before the failure.
     @Override
     public void checkNow() {
+        doubted.set(true);
         if (kept != null) {
             kept.distrust();
         }
@@ -161,7 +178,10 @@ public final class PeriodicProbe implements RepeatedCheck {
             reportIfDown();
             // Only answers during this check count.
             listener.takeTrafficAnswered();
-            var result = probe.run(nextTimeout(), healthKnown());
+            var result = nextProbe().run(nextTimeout(), healthKnown());
+            if (!result.ok() || !probe.isInTime(result)) {
+                doubted.set(true);
+            }
             lastDurationNanos = result.durationNanos();
             lastIgnored = result.cause() == Cause.LOCAL_LIMIT && healthKnown();
             if (!lastIgnored) {
@@ -178,6 +198,18 @@ public final class PeriodicProbe implements RepeatedCheck {
             LOG.log(closed ? Level.DEBUG : Level.ERROR, "Health check threw an exception; checks continue.", bug);
             return null;
         }
+    }
+
+    private TimedProbe nextProbe() {
+        var plain = withoutHandshake;
+        if (plain == null) {
+            return probe;
+        }
+        if (!doubted.getAndSet(false) && evidence.health() == ProbedHealth.UP && --checksUntilHandshake > 0) {
+            return plain;
+        }
+        checksUntilHandshake = HANDSHAKE_INTERVAL.dividedBy(schedule.interval());
+        return probe;
     }
 
     /// A slow target gets about twice the time of its last check, so that it is soon found silent if it stops.

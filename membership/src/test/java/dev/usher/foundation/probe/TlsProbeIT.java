@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.probe.ProbeResult.Cause;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import io.vertx.core.Future;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -71,6 +73,47 @@ class TlsProbeIT {
 
         assertThat(http(port, UnverifiedTls.INSTANCE).cause()).isEqualTo(Cause.ANSWERED);
         assertThat(grpc(port, UnverifiedTls.INSTANCE).cause()).isEqualTo(Cause.ANSWERED);
+    }
+
+    @Test
+    void aHealthyTargetGetsOneHandshakeASecondAndADoubtedOneGetsAll() throws Exception {
+        var target = new ProbeTarget.Tcp("127.0.0.1", listen(VALID, HttpVersion.HTTP_1_1), UnverifiedTls.INSTANCE);
+        var results = new LinkedBlockingQueue<String>();
+        var nextChecks = new LinkedBlockingQueue<Runnable>();
+        var timers = new Timers() {
+            @Override
+            public ScheduledTask after(Duration delay, Runnable task) {
+                nextChecks.add(task);
+                return () -> {};
+            }
+
+            @Override
+            public ScheduledTask every(Duration period, Runnable task) {
+                return () -> {};
+            }
+        };
+        var listener = new ProbeListener() {
+            @Override
+            public void onResult(ProbeResult result) {
+                results.add(result.description());
+            }
+
+            @Override
+            public void onHealthChanged(ProbedHealth health, ProbeResult result) {}
+        };
+        var schedule = new ProbeIntervalAndThresholds(Duration.ofMillis(500), 1, 2);
+
+        try (var probe = PeriodicProbe.start(
+                target, new ProbeTimeouts(LONG_TIMEOUT, LONG_TIMEOUT), schedule, timers, listener)) {
+            nextChecks.take().run();
+            nextChecks.take().run();
+            nextChecks.take();
+            probe.checkNow();
+            nextChecks.take();
+        }
+
+        var handshake = "TLS handshake completed";
+        assertThat(results).containsExactly(handshake, "connected", handshake, handshake);
     }
 
     @Test
