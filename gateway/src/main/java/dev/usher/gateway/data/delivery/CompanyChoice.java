@@ -79,7 +79,8 @@ final class CompanyChoice {
         withPriorityNanos = batch.withoutPriority < batch.messages ? nowNanos : withPriorityNanos;
         // The first break is most likely the Director's own failure.
         long groups = 1L << (2 * Math.clamp(sharedBreaks - 1, 0, DIVISIONS_MAX));
-        return new Company(kind(batch, nowNanos), batch.countsOctets, groups - 1 + number % groups);
+        var kind = queue.hasLongEvents ? Company.Kind.ALONE : kind(batch, nowNanos);
+        return new Company(kind, batch.countsOctets, groups - 1 + number % groups);
     }
 
     private Company.Kind kind(MessageBatch batch, long nowNanos) {

@@ -17,6 +17,9 @@ final class MessageBatch {
 
     static final int BREAKS_MAX = 4;
 
+    /// The lines of an event enlarge a batch up to this size.
+    static final int GROWN_BYTES_MAX = 128 << 10;
+
     /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
     private static final int OVERHEAD_BYTES = 192;
 
@@ -43,6 +46,15 @@ final class MessageBatch {
     int shapes;
 
     int withoutPriority;
+    /// Whether it waits for further lines of its [OpenEvent].
+    boolean held;
+
+    /// Whether it was enlarged for such lines.
+    boolean hasGrown;
+
+    /// Whether its first line belongs to an event of the batch before it.
+    boolean continuesEvent;
+
     /// Whether it was given to a [Transfer].
     boolean written;
 
@@ -91,6 +103,19 @@ final class MessageBatch {
 
     int size() {
         return bytes.capacity() + OVERHEAD_BYTES;
+    }
+
+    /// Makes room for `neededBytes` if its limit allows that, and returns by how much it has grown. It must have no
+    /// notes.
+    int grow(int neededBytes) {
+        if (neededBytes <= bytes.writableBytes() || neededBytes > bytes.maxWritableBytes()) {
+            return 0;
+        }
+        int before = bytes.capacity();
+        bytes.capacity(Math.min(bytes.maxCapacity(), bytes.writerIndex() + neededBytes + before / 4));
+        notesStart = bytes.capacity();
+        hasGrown = true;
+        return notesStart - before;
     }
 
     SpoolBatch.Kind kind() {

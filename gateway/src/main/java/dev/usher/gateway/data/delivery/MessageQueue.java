@@ -38,6 +38,12 @@ public final class MessageQueue {
 
     long appendedWithoutPriority;
 
+    /// Whether the messages that are appended now are further lines of an [OpenEvent].
+    boolean continuesEvent;
+
+    /// Whether an event may go on after its batch has left.
+    boolean hasLongEvents;
+
     /// The size of the waiting batches that were never written.
     private long newBytes;
 
@@ -146,9 +152,14 @@ public final class MessageQueue {
     /// @param expectedBytes about how much is going to be added with this read, from this message on
     public ByteBuf append(int messages, int messageBytes, int expectedBytes, boolean countsOctets) {
         int neededBytes = messageBytes + origins.noteBytes();
-        var batch = waiting.list.peekLast();
+        var batch = lastUnwritten();
+        int grownBytes = continuesEvent && batch != null ? batch.grow(neededBytes) : 0;
+        if (grownBytes > 0) {
+            waiting.size += grownBytes;
+            newBytes += grownBytes;
+            callbacks.addBufferedBytes(grownBytes);
+        }
         if (batch == null
-                || batch.written
                 || batch.messages >= batch.messagesMax
                 || batch.notesStart - batch.bytes.writerIndex() < neededBytes
                 || batch.countsOctets != countsOctets
@@ -162,11 +173,12 @@ public final class MessageQueue {
                                     : (int) Math.min(BATCH_BYTES_MAX, (long) neededBytes * ArrivalStamps.RANGE)));
             long nowNanos = callbacks.nowNanos();
             batch = new MessageBatch(
-                    callbacks.allocator().directBuffer(capacity, capacity),
+                    callbacks.allocator().directBuffer(capacity, Math.max(capacity, MessageBatch.GROWN_BYTES_MAX)),
                     countsOctets,
                     sentBefore,
                     nowNanos,
                     clock.millis(nowNanos));
+            batch.continuesEvent = continuesEvent;
             if (replayedStamp != 0) {
                 batch.stamp = replayedStamp;
             } else if (stamps != null) {
@@ -184,6 +196,13 @@ public final class MessageQueue {
         batch.notesStart -= origins.noteBytes();
         origins.note(batch.bytes, batch.notesStart);
         return batch.bytes;
+    }
+
+    /// The batch with the latest message; null if that was written or spooled.
+    @Nullable
+    MessageBatch lastUnwritten() {
+        var last = waiting.list.peekLast();
+        return last == null || last.written ? null : last;
     }
 
     /// Notes the shape of a message that was just appended.

@@ -2,11 +2,14 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.delivery.MessageQueue.History;
+import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
 /// Says how much a [SyslogBacklog] gives one [Transfer], and when it wants the receipt.
 ///
 /// Messages that are sent again have small transfers, so that one which breaks Directors takes few others with it.
+/// With long events ([OpenEvent]), no event begins in the second half of a transfer's time or size. The transfer then
+/// ends between two events.
 /// *Confined to one event loop.*
 final class ResendWindow {
 
@@ -48,9 +51,25 @@ final class ResendWindow {
     }
 
     /// Whether the first waiting batch may follow those of this transfer. New messages need not wait for a resend.
-    boolean fitsNext() {
+    boolean fitsNext(EndpointHealth target, long nowNanos) {
+        if (isBetweenLongEvents() && nowNanos - firstWriteNanos >= lifeNanos(target) / 2) {
+            return false;
+        }
         var next = queue.nextHistory();
         return queue.next().part == part && (next == history || history == History.RESENT && next == History.NEW);
+    }
+
+    private boolean isBetweenLongEvents() {
+        return queue.hasLongEvents
+                && queue.unconfirmedBytes() > 0
+                && queue.waitingBytes() > 0
+                && !queue.next().continuesEvent;
+    }
+
+    /// The age at which a [DirectorConnection] that is not shared ends by itself.
+    private long lifeNanos(EndpointHealth target) {
+        return Math.min(
+                settings.confirmInterval().toNanos(), target.judge().standing().askByNanos());
     }
 
     void onWritten(long nowNanos) {
@@ -70,7 +89,8 @@ final class ResendWindow {
     }
 
     boolean isFull() {
-        return queue.unconfirmedBytes() >= (history == History.NEW ? fullBytes() : smallBytes());
+        long bytes = history == History.NEW ? fullBytes() : smallBytes();
+        return queue.unconfirmedBytes() >= (isBetweenLongEvents() ? bytes / 2 : bytes);
     }
 
     /// @param alone whether the backlog has its connection to itself; a shared one has a schedule of its own
@@ -79,7 +99,8 @@ final class ResendWindow {
             return true;
         }
         long ageNanos = nowNanos - firstWriteNanos;
-        return settings.resend() && (alone && schedule.isDue(ageNanos, nowNanos) || isTooOldForMemory(ageNanos));
+        boolean scheduled = alone && !queue.hasLongEvents;
+        return settings.resend() && (scheduled && schedule.isDue(ageNanos, nowNanos) || isTooOldForMemory(ageNanos));
     }
 
     /// From half of the way to short memory on, the allowed age shrinks, so the oldest messages are confirmed first.

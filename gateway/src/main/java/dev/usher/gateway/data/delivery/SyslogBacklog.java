@@ -102,7 +102,7 @@ final class SyslogBacklog implements Backlog {
 
     /// Whether Directors seem to have read all its messages, though receipts may be pending.
     boolean isIdle() {
-        return sending == null && !hasWaiting();
+        return sending == null && queue.waitingBytes() == 0;
     }
 
     /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
@@ -312,7 +312,7 @@ final class SyslogBacklog implements Backlog {
     private boolean write(Sending current, long nowNanos) {
         var target = current.transfer.endpoint();
         while (hasWaiting() && !window.isFull()) {
-            if (!window.fitsNext() || !current.company.admits(companies.next(queue, nowNanos))) {
+            if (!window.fitsNext(target, nowNanos) || !current.company.admits(companies.next(queue, nowNanos))) {
                 return false;
             }
             if (owner.followsAnother() || isBehind()) {
@@ -443,9 +443,10 @@ final class SyslogBacklog implements Backlog {
         return receipt;
     }
 
+    /// A batch that its [OpenEvent] holds back does not wait yet, neither for a Director nor for the spool.
     @Override
     public boolean hasWaiting() {
-        return queue.waitingBytes() > 0;
+        return queue.waitingBytes() > 0 && (finishing || !queue.next().held);
     }
 
     @Override

@@ -27,6 +27,10 @@ public final class SyslogBacklogs {
     private final SyslogSettings settings;
     private final DirectorSelector directors;
     private final Supplier<SyslogBacklog> factory;
+    private final OpenEvent event;
+
+    /// The records of an export are never joined.
+    private final boolean keepsEvents;
 
     /// Any call of a backlog may end the relay.
     private boolean aborted;
@@ -42,10 +46,13 @@ public final class SyslogBacklogs {
         this.directors = callbacks.directors();
         this.turns = new WeightedTurns(directors.nextFirstTurn());
         this.factory = () -> new SyslogBacklog(settings, callbacks, accounting, overflows.get(), owner);
+        this.event = new OpenEvent(callbacks, settings.queueBytes(), this::advance);
+        this.keepsEvents = !settings.exportsOtlp();
     }
 
     /// Those that are behind are left out, so that a slow Director does not hold up the others.
     public void chooseReceivers() {
+        event.onRead();
         receiving.clear();
         long share = settings.queueBytes() / (2L * all.size());
         for (var backlog : all) {
@@ -100,6 +107,7 @@ public final class SyslogBacklogs {
     }
 
     public void advance() {
+        event.hold();
         for (int i = 0; i < all.size() && !aborted; i++) {
             all.get(i).advance();
         }
@@ -136,8 +144,17 @@ public final class SyslogBacklogs {
         return receiving.size();
     }
 
-    public MessageQueue nextQueue() {
-        return receiving.get(turns.next()).queue;
+    /// The queue to which a message of that shape has to be appended now.
+    public MessageQueue nextQueue(MessageShape shape) {
+        var continued = shape.hasPriority() ? null : event.extend();
+        if (continued != null) {
+            return continued;
+        }
+        var receiver = receiving.get(turns.next());
+        if (keepsEvents && shape.hasPriority()) {
+            event.begin(receiver);
+        }
+        return receiver.queue;
     }
 
     public void measure(BacklogGauge gauge) {

@@ -14,6 +14,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportStanding;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -55,6 +56,9 @@ public final class SyslogReplay extends Replay {
 
     /// Where each source was last sent, so that it stays with its Director between two backlogs.
     private final Map<Source, EndpointHealth> endpoints = new HashMap<>();
+
+    /// The sender that has the latest event of each connection; see [OpenEvent].
+    private final Map<SpoolOrigin, Sender> events = new HashMap<>();
 
     private long waitingBytes;
     private long heldBytes;
@@ -157,6 +161,9 @@ public final class SyslogReplay extends Replay {
 
     @Override
     boolean prepare() {
+        if (events.size() > SENDERS_MAX) {
+            events.clear();
+        }
         if (endpoints.size() > 2 * SENDERS_MAX) {
             endpoints.keySet().retainAll(lines.keySet());
         }
@@ -187,7 +194,11 @@ public final class SyslogReplay extends Replay {
             return true;
         }
         var origin = batch.origin();
-        var source = new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
+        boolean beginsEvent = !settings.exportsOtlp() && beginsEvent(batch);
+        var continued = beginsEvent ? null : events.get(origin);
+        var source = continued != null && continued.source.directors.equals(directors)
+                ? continued.source
+                : new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
         var run = reader.clockRun();
         var line = lines.computeIfAbsent(
                 source,
@@ -196,7 +207,10 @@ public final class SyslogReplay extends Replay {
                         new HashMap<>(2),
                         new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
         var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, settings.exportsOtlp()));
-        boolean alone = !mayShareConnections || line.open.containsKey(own) || framing.mayLookCounted(batch);
+        // Another connection of the source has come between the lines of an event, so this one is kept apart.
+        boolean interrupted = continued != null && !origin.equals(continued.lastOrigin);
+        boolean alone =
+                !mayShareConnections || interrupted || line.open.containsKey(own) || framing.mayLookCounted(batch);
         var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
         var sender = line.open.get(key);
         if (sender == null) {
@@ -204,11 +218,22 @@ public final class SyslogReplay extends Replay {
             line.add(sender);
             senders.add(sender);
         }
+        sender.lastOrigin = origin;
+        if (beginsEvent) {
+            events.put(origin, sender);
+        }
         var queue = sender.backlog.queue;
         framing.write(batch, queue, settings.exportsOtlp() ? 0 : (int) queue.waitingBytes() / 4);
         sender.fed = true;
         sender.recount();
         return true;
+    }
+
+    private static boolean beginsEvent(SpoolBatch batch) {
+        var in = Unpooled.wrappedBuffer(batch.payload());
+        int start = batch.kind() == Kind.OCTET_COUNTED ? in.bytesBefore((byte) ' ') + 1 : 0;
+        return batch.kind() != Kind.DATAGRAMS
+                && MessageShape.of(in, start, in.writerIndex() - start).hasPriority();
     }
 
     /// Lets the senders go on whose turn it is. None begins while the spool may be about to bring earlier messages.
@@ -249,6 +274,7 @@ public final class SyslogReplay extends Replay {
     @Override
     long earliestUnsettled(long nanos) {
         if (senders.removeIf(sender -> sender.backlog.isEmpty())) {
+            events.values().retainAll(senders);
             lines.values().removeIf(line -> {
                 line.senders.retainAll(senders);
                 line.open.values().retainAll(senders);
@@ -273,6 +299,7 @@ public final class SyslogReplay extends Replay {
         senders.forEach(Sender::recount);
         senders.clear();
         lines.clear();
+        events.clear();
     }
 
     private void stepLater() {
@@ -293,6 +320,7 @@ public final class SyslogReplay extends Replay {
         private final SenderKey key;
         private final SpoolOrigin origin;
         private final SyslogBacklog backlog;
+        private @Nullable SpoolOrigin lastOrigin;
         private boolean fed;
         private boolean inTurn;
         private boolean rests;

@@ -60,8 +60,8 @@ public final class SyslogCopy {
             backlogs.chooseReceivers();
         }
         int followingBytes = (in.writerIndex() - start - length) / backlogs.receivers();
-        writer.write(
-                new SyslogFrameWriter.Message(in, start, length), cameCounted, backlogs.nextQueue(), followingBytes);
+        var message = new SyslogFrameWriter.Message(in, start, length);
+        writer.write(message, cameCounted, backlogs.nextQueue(message.shape()), followingBytes);
         uncounted++;
     }
 

@@ -33,7 +33,11 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
     }
 
     /// A message without its framing.
-    record Message(ByteBuf in, int start, int length) {}
+    record Message(ByteBuf in, int start, int length, MessageShape shape) {
+        Message(ByteBuf in, int start, int length) {
+            this(in, start, length, MessageShape.of(in, start, length));
+        }
+    }
 
     /// @param followingBytes about how much more `queue` gets from the same read
     /// @return how many bytes of the message were cut off to make room for the address
@@ -57,10 +61,7 @@ public final class SyslogFrameWriter implements SyslogReplay.Framing {
         } else {
             origin.write(message.in, message.start, kept, out);
         }
-        queue.onAppended(
-                origin == null
-                        ? MessageShape.of(message.in, message.start, length)
-                        : MessageShape.of(out, out.writerIndex() - length, length));
+        queue.onAppended(origin == null ? message.shape : MessageShape.of(out, out.writerIndex() - length, length));
         if (!countsOctets) {
             endLine(out, out.writerIndex() - length, cameCounted);
         }

@@ -114,10 +114,11 @@ final class SyslogIntake implements SyslogFramer.Sink {
             return;
         }
         int followingBytes = in.writerIndex() - start - length;
+        var message = new SyslogFrameWriter.Message(in, start, length);
         int cutBytes = writer.write(
-                new SyslogFrameWriter.Message(in, start, length),
+                message,
                 framer.countsOctets(),
-                backlogs.nextQueue(),
+                backlogs.nextQueue(message.shape()),
                 receivers == 1 ? followingBytes : followingBytes / receivers);
         uncountedDrops--;
         if (truncated || cutBytes > 0) {

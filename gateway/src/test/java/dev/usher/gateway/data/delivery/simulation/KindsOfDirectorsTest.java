@@ -23,7 +23,8 @@ class KindsOfDirectorsTest {
 
             for (int i = 0; i < 20; i++) {
                 gateway.receive(0, 1);
-                gateway.world.time.pass(50);
+                // The wait for further lines takes 60 ms.
+                gateway.world.time.pass(70);
                 assertThat(gateway.world.audit.messages().getLast().read)
                         .as("message %d, every %d ms", i, gapMillis)
                         .isTrue();

@@ -18,6 +18,9 @@ final class MessageAudit {
     /// The messages in the order in which they were sent, with their repeats.
     final List<Message> sent = new ArrayList<>();
 
+    /// Whether the next messages lack a priority, whatever the setup says.
+    boolean omitsPriorities;
+
     private final SimulatedSetup setup;
     private final Trace trace;
     private final List<Message> messages = new ArrayList<>();
@@ -98,6 +101,7 @@ final class MessageAudit {
         message.hasPriority = setup.traits().withoutPriorityEvery() == 0
                 || device == 0
                 || message.number % setup.traits().withoutPriorityEvery() > 0;
+        message.hasPriority &= !omitsPriorities;
         missing++;
         trace.note("received", message);
         return message;

@@ -112,12 +112,12 @@ class ReplayOrderTest {
         return gateway;
     }
 
-    /// A message before the burst opens the connection.
+    /// A message before the burst opens the connection, once it has waited for further lines.
     private static void hangDuringBurst(SimulatedProcess gateway, Runnable gap) {
         var world = gateway.world;
         world.directors.getFirst().become(Condition.PAUSED);
         gateway.receive(0, 1);
-        world.time.pass(10);
+        world.time.pass(70);
         for (int i = 0; i < BURST; i++) {
             gateway.receive(0, 1);
             gap.run();

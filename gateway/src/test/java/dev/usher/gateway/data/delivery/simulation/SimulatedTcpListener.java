@@ -126,9 +126,10 @@ final class SimulatedTcpListener extends SimulatedListener {
             for (int i = 0; i < messages; i++) {
                 var message = world.audit.receive(device);
                 var bytes = message.bytes();
-                var queue = backlogs.nextQueue();
+                var shape = message.hasPriority ? MessageShape.USUAL : MessageShape.WITHOUT_PRIORITY;
+                var queue = backlogs.nextQueue(shape);
                 queue.append(1, bytes.length + 1, 24, false).writeBytes(bytes).writeByte('\n');
-                queue.onAppended(message.hasPriority ? MessageShape.USUAL : MessageShape.WITHOUT_PRIORITY);
+                queue.onAppended(shape);
             }
             accounting.onReceived(messages);
             backlogs.advance();

@@ -5,6 +5,7 @@ import static dev.usher.gateway.testkit.Sockets.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.data.count.Count;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestGateway;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +74,39 @@ class SharedConnectionsIT extends HoldCheckScenario {
 
             assertThat(connections).allMatch(lines -> Set.copyOf(lines).size() == 1);
             assertThat(connections).filteredOn(lines -> lines.contains("c")).hasSize(5);
+        }
+    }
+
+    @Test
+    void anEventThatExceedsABatchKeepsItsLines() throws IOException {
+        var event = Stream.concat(Stream.of("<13>a"), IntStream.range(0, 3_000).mapToObj("at %090d"::formatted))
+                .toList();
+        try (var gateway = start(", share_connections: false", 1)) {
+            write(devices.getFirst(), String.join("\n", event) + "\n");
+            finish(gateway, event.size());
+
+            assertThat(connections.stream().flatMap(List::stream).distinct().toList())
+                    .isEqualTo(event);
+        }
+    }
+
+    @Test
+    void aReplayKeepsTheConnectionsOfOneAddressApartOnceTheirEventsHaveMixed() throws IOException {
+        try (var gateway = start(SPOOL, 2)) {
+            gateway.setHealth("first", DirectorHealth.DOWN);
+            var lines = List.of("<13>a", "<13>b", "at a", "at b", "<13>c", "<13>d", "at c", "at d");
+            for (int i = 0; i < lines.size(); i++) {
+                int spooled = i + 1;
+                write(devices.get(i % 2), lines.get(i) + "\n");
+                await("it is spooled", () -> gateway.ledger().spooled() == spooled);
+            }
+
+            gateway.setHealth("first", DirectorHealth.UP);
+            finish(gateway, lines.size());
+
+            assertThat(connections.toString())
+                    .contains("<13>c, at c", "<13>d, at d")
+                    .doesNotContain("<13>b, at a");
         }
     }
 
