@@ -117,6 +117,7 @@ final class GracefulShutdown {
         if (!replaced) {
             awaitFirstRequests();
         }
+        dataPlane.announceCut(settings.drainTimeout());
         dataPlane.closeIdleDownstream();
         boolean finished = awaitInFlight();
         dataPlane.cutOpeningConnections().join();

@@ -45,6 +45,9 @@ public record Trouble(
     /// [#ABANDONED] while the sender was still sending, and the Director was reading.
     public static final String UPLOAD_CUT = "upload_cut";
 
+    /// [#TRUNCATED] because the rest of the message has not come.
+    public static final String MESSAGE_CUT = "message_cut";
+
     /// [#GIVEN_UP] by a spool that could not write or read them.
     public static final String DISK_FAILED = "disk_failed";
 
@@ -113,6 +116,7 @@ public record Trouble(
         return switch (code) {
             case NO_MEMORY -> RejectionCause.OVERLOADED.code();
             case UPLOAD_CUT -> ABANDONED;
+            case MESSAGE_CUT -> TRUNCATED;
             case DISK_FAILED -> GIVEN_UP;
             case NO_REQUEST -> RejectionCause.IDLE_TIMEOUT.code();
             case NOT_TLS, SLOW_HANDSHAKE -> RejectionCause.TLS_HANDSHAKE_FAILED.code();

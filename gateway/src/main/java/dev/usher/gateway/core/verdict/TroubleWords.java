@@ -98,8 +98,13 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
             case Trouble.TRUNCATED ->
                 new TroubleWords(
                         Nature.PARTIAL,
-                        "messages to %s {are|were} too long or {break|broke} off",
+                        "messages to %s {are|were} too long",
                         "Raise messages.max_size; the gateway's log names the sender.");
+            case Trouble.MESSAGE_CUT ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "messages to %s {break|broke} off",
+                        "Check the sender and its network. After a stop or a reload, raise shutdown.drain_timeout.");
             case Trouble.COPY_DROPPED ->
                 new TroubleWords(
                         Nature.PARTIAL,

@@ -133,8 +133,9 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         }
     }
 
-    public void onTruncated(IpAddress sender) {
-        lose(Count.TRUNCATED, Trouble.TRUNCATED, 1, sender);
+    /// @param tooLong false if the rest of the message has not come
+    public void onTruncated(IpAddress sender, boolean tooLong) {
+        lose(Count.TRUNCATED, tooLong ? Trouble.TRUNCATED : Trouble.MESSAGE_CUT, 1, sender);
     }
 
     public void onDiscarded(long bytes) {

@@ -38,6 +38,7 @@ public final class ProcessCondition {
 
     private final LogThrottle internalErrors;
     private final Ticker ticker;
+    private volatile @Nullable Long stopDeadlineNanos;
     private volatile @Nullable JwtVerifier jwtVerifier;
     private volatile boolean discovering;
     private volatile boolean shuttingDown;
@@ -116,5 +117,15 @@ public final class ProcessCondition {
         }
         internalErrors.log(suppressed -> LOG.log(Level.ERROR, "internal error on a connection" + suppressed, error));
         return RejectionCause.INTERNAL_ERROR;
+    }
+
+    /// @param nanos when a stop is going to cut what is still in flight
+    public void setStopDeadline(long nanos) {
+        stopDeadlineNanos = nanos;
+    }
+
+    public boolean isPastStopDeadline(long nanos) {
+        var deadline = stopDeadlineNanos;
+        return deadline != null && nanos - deadline >= 0;
     }
 }

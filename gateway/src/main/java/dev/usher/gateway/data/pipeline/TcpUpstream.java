@@ -30,6 +30,7 @@ import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.ByteBufAllocator;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,12 @@ class TcpUpstream implements UpstreamCallbacks {
     @Override
     public long epochMillis() {
         return ticker.epochMillis();
+    }
+
+    /// Whether the deadline of a stop, or of a listener that ends, comes within `time`.
+    public boolean isCutWithin(Duration time) {
+        long thenNanos = nowNanos() + time.toNanos();
+        return listener.isPastDeadline(thenNanos) || state.condition.isPastStopDeadline(thenNanos);
     }
 
     @Override

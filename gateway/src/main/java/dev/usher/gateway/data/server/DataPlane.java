@@ -267,6 +267,11 @@ public final class DataPlane {
         condition.beginShutdown(spread);
     }
 
+    /// Tells the relays that [#cutAll] follows after `time`.
+    public void announceCut(Duration time) {
+        condition.setStopDeadline(shared.ticker().nanos() + time.toNanos());
+    }
+
     /// Closes downstream connections that have no request in flight, WebSockets, and those of syslog.
     public void closeIdleDownstream() {
         loops.execute(EventLoopState::closeDownstream);

@@ -50,6 +50,10 @@ final class CountedReader {
         this.tolerant = tolerant;
     }
 
+    boolean hasBegun() {
+        return digits > 0;
+    }
+
     /// Whether the current message has no length.
     boolean isInText() {
         return state == State.TEXT || state == State.LINE;

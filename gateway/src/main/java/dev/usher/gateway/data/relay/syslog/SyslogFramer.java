@@ -95,6 +95,11 @@ public final class SyslogFramer {
         return message.hasBegun() || undecided != null;
     }
 
+    /// Whether the end of the connection would cut a message, even one of which only the length has come.
+    boolean awaitsRest() {
+        return !isSkipping() && (isWithinMessage() || counted.hasBegun());
+    }
+
     /// Whether it discards the rest of a message that is too long.
     boolean isSkipping() {
         return message.isSkipping();

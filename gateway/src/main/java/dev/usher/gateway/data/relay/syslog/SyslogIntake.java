@@ -123,7 +123,7 @@ final class SyslogIntake implements SyslogFramer.Sink {
         uncountedDrops--;
         if (truncated || cutBytes > 0) {
             onDiscarded(cutBytes, 0);
-            accounting.onTruncated(callbacks.source());
+            accounting.onTruncated(callbacks.source(), cutBytes > 0 || length >= writer.settings.messageBytesMax());
             callbacks.onMessageTruncated();
         }
     }

@@ -31,14 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// Whatever happens to Directors, the Device sees at most that it is not read for a while. The relay ends when the
 /// Device's connection has ended and every message is confirmed, or counted as lost. *Confined to one event loop.*
 public final class SyslogRelay implements TcpRelay, BacklogOwner {
-    /// The connection of a Device that was asked to close ends when that is silent for this long.
-    private static final long CLOSE_SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
-
-    /// From then on it is read even if the queue is full, so that what is lost is counted.
-    private static final long CLOSE_UNPAUSED_NANOS = Duration.ofSeconds(4).toNanos();
-
-    private static final long CLOSE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
-
     /// While memory is short, a message that is incomplete for this long is truncated.
     private static final long INCOMPLETE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
@@ -63,7 +55,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     private final TimeoutClock clock;
 
     private Input input = Input.OPEN;
-    private long askedToCloseNanos;
+    private HalfClose halfClose = new HalfClose(0);
     private long lastReadNanos;
     private long lastMessageNanos;
 
@@ -237,8 +229,8 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             setCause(reason, explanation);
             input = Input.CLOSING;
             paced.lift();
-            askedToCloseNanos = clock.at(callbacks.nowNanos());
-            lastReadNanos = askedToCloseNanos;
+            lastReadNanos = clock.at(callbacks.nowNanos());
+            halfClose = new HalfClose(lastReadNanos);
             device.endTcpOutput();
             onQueueChanged();
         }
@@ -263,7 +255,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     }
 
     private boolean isReadInAnyCase() {
-        return input == Input.CLOSING && clock.at(callbacks.nowNanos()) - askedToCloseNanos >= CLOSE_UNPAUSED_NANOS;
+        return input == Input.CLOSING && halfClose.isUnpaused(clock.at(callbacks.nowNanos()));
     }
 
     private Overflow newOverflow() {
@@ -288,6 +280,11 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public boolean isClosing() {
         return life == Life.LISTENER_ENDING;
+    }
+
+    @Override
+    public boolean rests() {
+        return isClosing() && HalfClose.isSilence(clock.at(callbacks.nowNanos()) - lastMessageNanos);
     }
 
     @Override
@@ -355,7 +352,6 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             lastMessageNanos = nowNanos;
         }
         long silentNanos = nowNanos - lastReadNanos;
-        long closingNanos = nowNanos - askedToCloseNanos;
         if (input != Input.CLOSED && framer.isWithinMessage() && nowNanos - lastMessageNanos >= LINE_END_NANOS_MAX) {
             flushFramer(silentNanos, nowNanos - lastMessageNanos);
         }
@@ -368,14 +364,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
                     askDeviceToClose(RejectionCause.IDLE_TIMEOUT, null);
                 }
             }
-            case CLOSING -> {
-                if (closingNanos >= CLOSE_NANOS_MAX) {
-                    detail = "the Device was still sending when its connection was reset; what was not read is lost";
-                }
-                if (silentNanos >= CLOSE_SILENCE_NANOS || closingNanos >= CLOSE_NANOS_MAX) {
-                    closeInput(false);
-                }
-            }
+            case CLOSING -> checkHalfClose(nowNanos, silentNanos);
             case CLOSED -> {
                 boolean overdue =
                         nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos();
@@ -383,6 +372,18 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
             }
+        }
+    }
+
+    /// A message that began in time may take until the listener's deadline, if there is one.
+    private void checkHalfClose(long nowNanos, long silentNanos) {
+        boolean inTime = !halfClose.isOver(isClosing() ? lastMessageNanos : nowNanos);
+        boolean awaited = inTime && framer.awaitsRest() && !callbacks.isCutWithin(HalfClose.DELIVERY_TIME);
+        if (!awaited && halfClose.isOver(nowNanos)) {
+            detail = "the Device was still sending when its connection was reset; what was not read is lost";
+            closeInput(false);
+        } else if (!awaited && HalfClose.isSilence(silentNanos)) {
+            closeInput(false);
         }
     }
 

@@ -14,6 +14,7 @@ import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ThrottleOrder;
 import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,9 @@ public interface TcpRelayCallbacks extends UpstreamCallbacks {
 
     /// Whether further connections of this source will soon be refused.
     boolean isNearConnectionLimit();
+
+    /// Whether the deadline of a stop, or of a listener that ends, comes within `time`.
+    boolean isCutWithin(Duration time);
 
     /// Logs that the end of a message was lost.
     void onMessageTruncated();
