@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.relay.http.h2;
 
-import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.data.relay.http.TestRelays;
 import dev.usher.gateway.data.relay.http.exchange.BodyCopyBudget;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
+import dev.usher.gateway.data.relay.http.message.UnfinishedInputBudget;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,8 +33,8 @@ class HeldRequestBytesTest {
     @Test
     void manyEventLoopsCannotFillTheMemoryBetweenTwoChecks() {
         var shared = new BodyCopyBudget(MIB, () -> true);
-        var connections = Stream.generate(() ->
-                        new HeldRequestBytes(new HttpEventLoopState(new FakeTicker(), new Random(7), MIB, shared, new UnfinishedInputBudget(MIB))))
+        var connections = Stream.generate(() -> new HeldRequestBytes(new HttpEventLoopState(
+                        new FakeTicker(), new Random(7), MIB, shared, new UnfinishedInputBudget(MIB))))
                 .limit(10)
                 .toList();
 
