@@ -1,13 +1,13 @@
 package dev.usher.gateway.data.director;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+
 /// Counts the HTTP connections of all event loops to one port of a Director. Connections in use and idle ones are
 /// limited separately, because no event loop can use or close those that are idle on another.
 ///
 /// *Thread-safe:* below the limit, a request only reads what event loops share. Those that connect at the same moment
 /// can exceed the limit by one each.
-import java.util.concurrent.atomic.LongAdder;
-
 public final class HttpConnectionCounts {
     private final AtomicInteger open = new AtomicInteger();
     private final LongAdder inUse = new LongAdder();

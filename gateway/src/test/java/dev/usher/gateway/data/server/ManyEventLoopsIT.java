@@ -89,7 +89,7 @@ class ManyEventLoopsIT {
     void oneAgentGetsAsManyRetriesAsManyAgentsTogether(boolean alone) throws Exception {
         var seen = ConcurrentHashMap.<String>newKeySet();
         StubDirector.Script failsFirstAttempts = stub -> {
-            var head = stub.head().toString();
+            var head = String.valueOf(stub.head());
             if (!seen.add(head.replaceFirst("(?s).*GET (\\S+).*", "$1")) || head.contains("/well")) {
                 stub.send("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
             }

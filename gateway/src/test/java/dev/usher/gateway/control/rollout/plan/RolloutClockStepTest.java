@@ -1,10 +1,10 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// The database's clock is set by an hour during a rollout.
 
 import org.junit.jupiter.api.Test;
 
+/// The database's clock is set by an hour during a rollout.
 class RolloutClockStepTest {
     private static final long HOUR = 3_600_000;
 

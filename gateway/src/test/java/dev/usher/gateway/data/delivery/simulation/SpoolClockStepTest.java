@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// The wall clock is set by an hour while a spool fills.
 
 import dev.usher.gateway.data.delivery.simulation.SimulatedCollector.Condition;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Traits;
@@ -13,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// The wall clock is set by an hour while a spool fills.
 class SpoolClockStepTest {
     private static final long HOUR = 3_600_000;
 

@@ -2,14 +2,14 @@ package dev.usher.gateway.data.relay.http.h2;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
-/// Takes the place of a closed connection for one of its [DepartedUploads], so that limits, timeouts, revocations and
-/// shutdowns still apply. *Confined to one event loop.*
 import dev.usher.gateway.data.relay.http.exchange.ClientConnections;
 import dev.usher.gateway.data.relay.http.exchange.DepartedUploads;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import io.netty.handler.codec.http2.Http2Error;
 import java.util.function.Consumer;
 
+/// Takes the place of a closed connection for one of its [DepartedUploads], so that limits, timeouts, revocations and
+/// shutdowns still apply. *Confined to one event loop.*
 final class DepartedStream implements ClientConnection {
     private final Http2ClientStream stream;
     private final RelayedExchange upload;
