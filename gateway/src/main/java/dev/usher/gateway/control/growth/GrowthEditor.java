@@ -24,6 +24,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// Starts, advances and ends the growth of stored clusters.
 ///
 /// Each step is one transaction, which writes the growth together with the sidecars' assignments. Nothing else is
-/// remembered, so any gateway can take the next step, and none needs a lease. *Thread-safe.*
+/// needed, so any gateway can take the next step, and none needs a lease. *Thread-safe.*
 ///
 /// @param reports gives nothing for a sidecar that is not connected to this gateway
 /// @param reachable whether this gateway can connect to a newcomer
@@ -120,24 +121,40 @@ public record GrowthEditor(
     }
 
     /// Takes the next step, if one is due.
-    CompletableFuture<ChangeResult<GrowthProgress>> advance(ClusterName name) {
+    CompletableFuture<ChangeResult<GrowthProgress>> advance(ClusterName name, GrowthDeadlines deadlines) {
         return change(
                 name,
                 /* dryRun= */ false,
                 (records, row) -> {
                     var progress = progress(records, row);
                     var growth = row.growth();
-                    var next = growth != null && growth.isRunning()
-                            ? next(records, name, growth, progress.reason())
-                            : null;
+                    if (growth == null || !growth.isRunning()) {
+                        return ChangePlan.unchanged(progress, List.of());
+                    }
+                    long now = records.databaseEpochMillis();
+                    long deadline = deadlines.followClock(name, growth.deadlineEpochMillis(), now);
+                    if (deadline != growth.deadlineEpochMillis()) {
+                        return moveDeadline(records, row, growth.withDeadline(deadline));
+                    }
+                    var next = next(records, name, growth, progress.reason(), now);
                     return next == null ? ChangePlan.unchanged(progress, List.of()) : plan(records, USHER, row, next);
                 });
     }
 
+    private ChangePlan<GrowthProgress> moveDeadline(ReadTransaction records, ClusterRow before, ClusterGrowth moved) {
+        var after = before.withGrowth(moved).nextRevision(/* newSidecarConfig= */ false);
+        var description = "the database's clock was set; deadline of the growth: "
+                + Instant.ofEpochMilli(moved.deadlineEpochMillis());
+        return ChangePlan.changed(
+                progress(records, after),
+                List.of(),
+                USHER.activityEntry("Cluster", after.name().value(), "UpdatedCluster", description),
+                List.of(changes -> changes.put(after)));
+    }
+
     /// Null to wait.
     private @Nullable ClusterGrowth next(
-            ReadTransaction records, ClusterName name, ClusterGrowth growth, String waitsFor) {
-        long now = records.databaseEpochMillis();
+            ReadTransaction records, ClusterName name, ClusterGrowth growth, String waitsFor, long now) {
         // A gateway of an older version that has started since then knows of no growth, and refuses neither.
         if (rollouts.hasOpenRollout(records, name)) {
             return growth.ended(State.FAILED, now, "a rollout has begun");

@@ -26,6 +26,7 @@ public final class GrowthPoller {
 
     private final StoreCopyCache copies;
     private final Ticker ticker;
+    private final GrowthDeadlines deadlines;
     private final LogThrottle failureLog;
     private final Set<ClusterName> advancing = ConcurrentHashMap.newKeySet();
     private final Set<DirectorSettings> reachable = ConcurrentHashMap.newKeySet();
@@ -33,6 +34,7 @@ public final class GrowthPoller {
     public GrowthPoller(StoreCopyCache copies, Ticker ticker) {
         this.copies = copies;
         this.ticker = ticker;
+        this.deadlines = new GrowthDeadlines(ticker);
         this.failureLog = new LogThrottle(ticker);
     }
 
@@ -54,6 +56,7 @@ public final class GrowthPoller {
                 current.copy().clusters().stream().filter(ClusterRow::isGrowing).toList();
         reachable.retainAll(
                 growing.stream().flatMap(row -> row.joining().stream()).toList());
+        deadlines.retainAll(growing.stream().map(ClusterRow::name).toList());
         for (var row : growing) {
             if (advancing.add(row.name())) {
                 Thread.ofVirtual().name("growth-" + row.name()).start(() -> advance(editor, row));
@@ -65,7 +68,7 @@ public final class GrowthPoller {
         try {
             row.joining()
                     .forEach(newcomer -> probe(newcomer, row.sidecarsOfGrowth().healthService()));
-            editor.advance(row.name()).join();
+            editor.advance(row.name(), deadlines).join();
         } catch (RuntimeException e) {
             // The store logs its own outages.
             if (!(e.getCause() instanceof StoreUnavailableException)) {

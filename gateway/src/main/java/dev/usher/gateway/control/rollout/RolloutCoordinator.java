@@ -50,6 +50,9 @@ final class RolloutCoordinator {
     /// How long a gateway has to reach more than the holder of the lease before it takes over.
     private static final long BETTER_REACH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /// A step forward of the database's clock by so much can make live gateways look dead, as an outage does.
+    private static final long CLOCK_STEP_MILLIS_MIN = 3_000;
+
     private final ClusterName name;
     private final RolloutDependencies dependencies;
     private final Ticker ticker;
@@ -61,6 +64,9 @@ final class RolloutCoordinator {
     private List<DirectorSettings> directors = List.of();
     private @Nullable StoredClusterUpdate stored;
     private long storedChangeCount = -1;
+    /// The last reading in which the lease was valid.
+    private @Nullable StoredClusterUpdate coordinated;
+
     /// Whether the store was away since `stored` was read.
     private boolean missedChanges;
 
@@ -69,7 +75,7 @@ final class RolloutCoordinator {
     /// The last view and what it was made of, if the cluster had neither sidecars nor a rollout then.
     private @Nullable Idle idle;
 
-    /// Whether the cluster was growing, not in the store, or not understood by this version. Nothing was recorded then.
+    /// Whether nothing was decided, as the clock was set, or the cluster was growing, not stored or not understood.
     private boolean lastRoundSkipped;
 
     private long term;
@@ -170,8 +176,16 @@ final class RolloutCoordinator {
     }
 
     private CoordinatorLease.Candidate candidate(long epoch) {
+        long seenExpiresMillis =
+                coordinated != null && coordinated.ageMillis(ticker) <= ClusterUpdatePlanner.ABANDONED_MILLIS
+                        ? coordinated.state().lease().expiresMillis()
+                        : Long.MAX_VALUE;
         return new CoordinatorLease.Candidate(
-                dependencies.self().toString(), epoch, term, ticker.nanos() - notBetterNanos >= BETTER_REACH_NANOS);
+                dependencies.self().toString(),
+                epoch,
+                term,
+                ticker.nanos() - notBetterNanos >= BETTER_REACH_NANOS,
+                seenExpiresMillis);
     }
 
     private ClusterUpdatePlanner.Result next(
@@ -201,7 +215,8 @@ final class RolloutCoordinator {
         if (mustWrite) {
             var self = candidate(0); // The transaction sets the epoch.
             lastRoundNanos = ticker.nanos();
-            round = store.writeInternalState(transaction -> decide(transaction, self, unsaved));
+            var known = stored;
+            round = store.writeInternalState(transaction -> decide(transaction, self, known, unsaved));
         } else {
             round = store.read(
                     transaction -> new Round(StoredClusterUpdate.read(transaction, name, ticker), null, false));
@@ -220,6 +235,7 @@ final class RolloutCoordinator {
     private Round decide(
             InternalStateTransaction transaction,
             CoordinatorLease.Candidate self,
+            @Nullable StoredClusterUpdate known,
             Map<UnsavedStepLedgers.StepKey, TrafficLedger> unsaved) {
         var rows = transaction.rollouts();
         unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
@@ -227,7 +243,7 @@ final class RolloutCoordinator {
         var cluster = dependencies.repository().sidecars(transaction, name).orElse(null);
         boolean waitsForGrowth = before.state().active() == null
                 && !RolloutRepository.checkNotGrowing(transaction, name).isEmpty();
-        if (cluster == null || waitsForGrowth) {
+        if (cluster == null || waitsForGrowth || wasClockSetForward(known, before)) {
             return new Round(before, null, true);
         }
         // There is no estate before a gateway has had a control channel, and then no sidecar to send an order to.
@@ -246,6 +262,12 @@ final class RolloutCoordinator {
                 false);
     }
 
+    private boolean wasClockSetForward(@Nullable StoredClusterUpdate earlier, StoredClusterUpdate later) {
+        return earlier != null
+                && earlier.state().active() != null
+                && later.nowMillis(ticker) - earlier.nowMillis(ticker) >= CLOCK_STEP_MILLIS_MIN;
+    }
+
     private static Directive directive(Update order, String estate, CoordinatorLease lease) {
         return Directive.newBuilder()
                 .setId(UpdateStepRules.stepId(order) + "/"
@@ -261,6 +283,13 @@ final class RolloutCoordinator {
         var state = round.stored.state();
         if (stored != null) {
             logChanges(stored.state(), state);
+        }
+        if (wasClockSetForward(stored, round.stored)) {
+            storeAwayNanos = ticker.nanos();
+            mustWrite = false;
+        }
+        if (state.lease().isValid(round.stored.readMillis())) {
+            coordinated = round.stored;
         }
         stored = round.stored;
         missedChanges = false;

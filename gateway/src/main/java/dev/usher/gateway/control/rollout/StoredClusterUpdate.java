@@ -64,6 +64,10 @@ public record StoredClusterUpdate(
 
     /// What the database's clock shows now.
     long nowMillis(Ticker ticker) {
-        return readMillis + TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - readNanos);
+        return readMillis + ageMillis(ticker);
+    }
+
+    long ageMillis(Ticker ticker) {
+        return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - readNanos);
     }
 }

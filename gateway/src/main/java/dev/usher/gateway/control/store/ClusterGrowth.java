@@ -48,6 +48,10 @@ public record ClusterGrowth(
         return new ClusterGrowth(State.JOINING, from, newcomers, startedEpochMillis, deadlineEpochMillis, null, "");
     }
 
+    public ClusterGrowth withDeadline(long epochMillis) {
+        return new ClusterGrowth(state, from, newcomers, startedEpochMillis, epochMillis, endedEpochMillis, failure);
+    }
+
     public ClusterGrowth ended(State end, long now, String reason) {
         return new ClusterGrowth(end, from, newcomers, startedEpochMillis, deadlineEpochMillis, now, reason);
     }

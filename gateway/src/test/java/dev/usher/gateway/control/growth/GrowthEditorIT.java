@@ -3,6 +3,7 @@ package dev.usher.gateway.control.growth;
 import static dev.usher.gateway.core.status.DirectorRosterEntry.State.HEALTHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.StoredTestEstate;
 import dev.usher.gateway.control.change.ChangeAuthor;
@@ -14,6 +15,7 @@ import dev.usher.gateway.control.rollout.RolloutView;
 import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.control.store.ClusterGrowth.State;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.FakeDatabaseClock;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
 import dev.usher.gateway.core.model.ClusterName;
@@ -39,15 +41,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Grows a cluster in a real store, with made-up reports of its sidecars. Each call uses a new editor, as if the
-/// gateway
-/// that took the last step had been killed.
+/// gateway that took the last step had been killed.
 class GrowthEditorIT {
 
     private static final ChangeAuthor AUTHOR = new ChangeAuthor("ops@example.com", "192.0.2.7");
     private static final ClusterName NORTH = new ClusterName("north");
 
+    private final FakeTicker time = new FakeTicker();
+    private final GrowthDeadlines deadlines = new GrowthDeadlines(time);
     private final Path folder;
     private final StoredTestEstate estate;
     private final StoreApiDependencies api;
@@ -84,7 +89,7 @@ class GrowthEditorIT {
                 assertThat(row().directors()).hasSize(size);
             }
             reportAllWell();
-            var atTwoGateways = List.of(editor().advance(NORTH), editor().advance(NORTH));
+            var atTwoGateways = List.of(editor().advance(NORTH, deadlines), editor().advance(NORTH, deadlines));
             atTwoGateways.forEach(GrowthEditorIT::done);
             assertThat(assigned())
                     .hasSize(size + 2)
@@ -117,8 +122,9 @@ class GrowthEditorIT {
         startAndPrepare();
         reportAllWell();
         report(name(2), HEALTHY, wellStatus().putJoining("n-5", false));
-        var overdue = row().withGrowth(ClusterGrowth.started(3, row().joining(), 0, Duration.ofSeconds(1))
-                .prepared());
+        var overdue = row().withGrowth(
+                        ClusterGrowth.started(3, row().joining(), time.epochMillis() - 1000, Duration.ofSeconds(1))
+                                .prepared());
         done(ChangePlan.execute(
                 api.store(),
                 false,
@@ -127,13 +133,31 @@ class GrowthEditorIT {
                         List.of(),
                         AUTHOR.activityEntry("Cluster", "north", "Backdated", ""),
                         List.of(changes -> changes.put(overdue)))));
-        assertThat(done(editor().advance(NORTH)).reason()).isEqualTo("timed out: n-5 has not joined n-2");
+        assertThat(done(editor().advance(NORTH, deadlines)).reason()).isEqualTo("timed out: n-5 has not joined n-2");
         assertThat(assigned()).hasSameElementsAs(before.directorNames());
         assertThat(row().settings()).isEqualTo(before);
 
         startAndPrepare();
         done(api.clusters().delete(AUTHOR, NORTH, null, false));
         assertThat(assigned()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aGrowthHasItsTimeAlthoughTheClockIsSet(int hours) {
+        create("managed", 5);
+        done(start(4, 5));
+        var atOtherGateway = new GrowthDeadlines(time);
+        done(editor().advance(NORTH, atOtherGateway));
+        advance();
+
+        time.stepWallClock(Duration.ofHours(hours));
+        done(editor().advance(NORTH, atOtherGateway));
+        time.advance(Duration.ofMinutes(10).minusSeconds(1));
+        assertThat(advance()).isEqualTo(State.PREPARING);
+
+        time.advance(Duration.ofSeconds(1));
+        assertThat(advance()).isEqualTo(State.FAILED);
     }
 
     @Test
@@ -184,7 +208,7 @@ class GrowthEditorIT {
         assertThat(sidecarFile().joining()).hasSize(2);
         assertThat(sidecarFile().revision()).isOne();
 
-        assertThat(done(editor().advance(NORTH)).reason()).contains("n-1, n-2, n-3, n-4, n-5; restart them");
+        assertThat(done(editor().advance(NORTH, deadlines)).reason()).contains("n-1, n-2, n-3, n-4, n-5; restart them");
         assertThat(sidecarFile().directors()).hasSize(5);
         assertThat(sidecarFile().joining()).isEmpty();
         assertThat(sidecarFile().revision()).isGreaterThan(1);
@@ -239,12 +263,13 @@ class GrowthEditorIT {
     }
 
     private State advance() {
-        return Objects.requireNonNull(done(editor().advance(NORTH)).growth()).state();
+        return Objects.requireNonNull(done(editor().advance(NORTH, deadlines)).growth())
+                .state();
     }
 
     private GrowthEditor editor() {
         return new GrowthEditor(
-                api.store(),
+                new FakeDatabaseClock(time).wrap(api.store()),
                 estate::declarations,
                 api.rollouts(),
                 name -> Optional.ofNullable(reports.get(name)),

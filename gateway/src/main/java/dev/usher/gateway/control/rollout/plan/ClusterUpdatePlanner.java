@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterUpdatePlanner {
     /// A rollout without a coordinator for so long may be from a restored backup, or of a cluster that was removed
     /// from the configuration file and has come back.
-    private static final long ABANDONED_MILLIS = 3_600_000;
+    public static final long ABANDONED_MILLIS = 3_600_000;
 
     private final RolloutPlanner planner;
 
@@ -46,11 +46,12 @@ public final class ClusterUpdatePlanner {
         if (!lease.holder().equals(self.gateway())) {
             return new Result(state, null);
         }
-        if (!state.lease().holder().isEmpty() && now - state.lease().expiresMillis() > ABANDONED_MILLIS) {
+        long gapMillis = state.lease().gapMillis(now);
+        // If this lease or an earlier one was valid a short time ago, the gap is a step of the clock.
+        if (gapMillis > ABANDONED_MILLIS && state.lease().expiresMillis() < self.seenExpiresMillis()) {
             rollout = rollout.withIntent(rollout.intent().withPauseReason("it had no coordinator for over an hour"));
         }
         var step = state.openStep();
-        long gapMillis = state.lease().gapMillis(now);
         if (step != null && gapMillis != 0) {
             // Only the time under a lease counts for a step, so a clock that is set neither ends nor prolongs it.
             rollout = rollout.withStep(step.enter(step.state(), step.sinceMillis() + gapMillis));

@@ -19,9 +19,15 @@ public record CoordinatorLease(String holder, long epoch, long term, long expire
     /// @param epoch the estate's, as this transaction has read it
     /// @param term the one that it believes to hold; 0 for none
     /// @param mayReplaceHolder whether it has reached more than the holder for some time
-    public record Candidate(String gateway, long epoch, long term, boolean mayReplaceHolder) {
+    /// @param seenExpiresMillis the expiry of the last lease that it saw while that was valid, unless this was over
+    ///     [ClusterUpdatePlanner#ABANDONED_MILLIS] ago by its monotonic clock; the greatest value for none
+    public record Candidate(String gateway, long epoch, long term, boolean mayReplaceHolder, long seenExpiresMillis) {
+        public Candidate(String gateway, long epoch, long term, boolean mayReplaceHolder) {
+            this(gateway, epoch, term, mayReplaceHolder, Long.MAX_VALUE);
+        }
+
         public Candidate withEpoch(long current) {
-            return new Candidate(gateway, current, term, mayReplaceHolder);
+            return new Candidate(gateway, current, term, mayReplaceHolder, seenExpiresMillis);
         }
     }
 
