@@ -42,18 +42,19 @@ final class DrainCommandWriter {
         if (states.previewUndrain(director) instanceof DrainResult.UnknownDirector unknown) {
             return new Verdict(unknown, false);
         }
-        long now = changes.databaseEpochMillis();
-        long ageMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - command.givenNanos());
-        long given = now - ageMillis;
-        if ((late || ageMillis > PROMPT_MILLIS) && changes.hasDrainCommandAfter(director, given, process)) {
+        var stored = known.reread(changes, ticker);
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(stored.readNanos() - command.givenNanos());
+        long given = stored.readEpochMillis() - ageMillis;
+        if ((late || ageMillis > PROMPT_MILLIS)
+                && changes.hasDrainCommandAfter(
+                        director, stored.comparableMillis(director, command.givenNanos()), process)) {
             return new Verdict(null, true);
         }
         var drain = command.drain();
         if (drain != null
                 && !late
                 && !drain.force()
-                && states.previewDrainGiven(known.reread(changes, ticker), director, drain)
-                        instanceof DrainResult.TooFewRemaining tooFew) {
+                && states.previewDrainGiven(stored, director, drain) instanceof DrainResult.TooFewRemaining tooFew) {
             return new Verdict(tooFew, false);
         }
         var note = late
@@ -63,7 +64,7 @@ final class DrainCommandWriter {
             long skewMillis = given - command.givenEpochMillis();
             long until =
                     drain.deadline().untilEpochMillis() + (Math.abs(skewMillis) > SKEW_MILLIS_MAX ? skewMillis : 0);
-            var before = known.reread(changes, ticker).deadlines().get(director);
+            var before = stored.deadlines().get(director);
             if (before == null
                     || before.untilEpochMillis() != until && drain.deadline().untilNanos() - before.untilNanos() < 0) {
                 var author = command.author();

@@ -7,6 +7,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -14,27 +15,49 @@ import java.util.stream.Collectors;
 ///
 /// @param deadlines of the drained Directors
 /// @param commandTimes see [ReadTransaction#drainCommandTimes]
-/// @param readEpochMillis that moment by the database's clock
+/// @param commandNanos the same times by this gateway's monotonic clock
+/// @param readEpochMillis that moment by the database's clock; 0 if the store was not read
 /// @param readNanos that moment by this gateway's monotonic clock
 record StoredDrains(
         Map<DirectorName, DrainDeadline> deadlines,
         Map<DirectorName, Long> commandTimes,
+        Map<DirectorName, Long> commandNanos,
         long readEpochMillis,
         long readNanos) {
 
-    /// Reads the store again. The drains that it had before keep their deadlines.
+    /// Two readings of the database's clock can be days apart, and it may have drifted by less in that time.
+    private static final long STEP_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long LONG_AGO_NANOS = TimeUnit.DAYS.toNanos(365);
+
+    /// Reads the store again. The drains and commands that it had before keep their times.
     StoredDrains reread(ReadTransaction rows, Ticker ticker) {
         long now = rows.databaseEpochMillis();
         long nanos = ticker.nanos();
         var next = new HashMap<>(deadlinesOf(rows.drains(), now, nanos));
         next.replaceAll(
                 (director, read) -> deadlines.getOrDefault(director, read).keptIfSame(read));
-        return new StoredDrains(next, rows.drainCommandTimes(), now, nanos);
+        var times = rows.drainCommandTimes();
+        var converted = new HashMap<>(commandNanos);
+        converted.keySet().removeIf(director -> !Objects.equals(times.get(director), commandTimes.get(director)));
+        times.forEach((director, given) -> converted.putIfAbsent(director, toNanos(given, now, nanos)));
+        return new StoredDrains(next, times, converted, now, nanos);
+    }
+
+    /// A new command was stored by the database's clock as it is now, or as it was at this reading. Of the two results,
+    /// the later one that is not in the future counts.
+    private long toNanos(long given, long now, long nowNanos) {
+        long age = TimeUnit.MILLISECONDS.toNanos(now - given);
+        long ageByEarlierClock = readEpochMillis == 0
+                ? LONG_AGO_NANOS
+                : TimeUnit.MILLISECONDS.toNanos(readEpochMillis - given) + (nowNanos - readNanos);
+        boolean beforeStep = age < 0 || (ageByEarlierClock >= 0 && age - ageByEarlierClock >= STEP_NANOS_MIN);
+        return nowNanos - (beforeStep ? Math.max(0, ageByEarlierClock) : age);
     }
 
     /// Those of a store copy, which has no times of commands.
     static StoredDrains of(List<DrainRow> rows, Ticker ticker) {
-        return new StoredDrains(deadlinesOf(rows, ticker.epochMillis(), ticker.nanos()), Map.of(), 0, 0);
+        return new StoredDrains(deadlinesOf(rows, ticker.epochMillis(), ticker.nanos()), Map.of(), Map.of(), 0, 0);
     }
 
     private static Map<DirectorName, DrainDeadline> deadlinesOf(List<DrainRow> rows, long epochMillis, long nanos) {
@@ -45,9 +68,19 @@ record StoredDrains(
 
     /// Whether the Director's last command is an undrain that was given after that time of the monotonic clock.
     boolean isUndrainedAfter(DirectorName director, long nanos) {
-        var given = commandTimes.get(director);
-        return given != null
-                && !deadlines.containsKey(director)
-                && readEpochMillis - given < TimeUnit.NANOSECONDS.toMillis(readNanos - nanos);
+        return !deadlines.containsKey(director) && hasCommandAfter(director, nanos);
+    }
+
+    /// A time of the monotonic clock for a comparison with the stored time of the Director's last command. It is on the
+    /// right side of that time even if the database's clock was set in between.
+    long comparableMillis(DirectorName director, long nanos) {
+        long millis = readEpochMillis - TimeUnit.NANOSECONDS.toMillis(readNanos - nanos);
+        long last = commandTimes.getOrDefault(director, millis);
+        return hasCommandAfter(director, nanos) ? Math.min(millis, last - 1) : Math.max(millis, last);
+    }
+
+    private boolean hasCommandAfter(DirectorName director, long nanos) {
+        var given = commandNanos.get(director);
+        return given != null && TimeUnit.NANOSECONDS.toMillis(given - nanos) > 0;
     }
 }

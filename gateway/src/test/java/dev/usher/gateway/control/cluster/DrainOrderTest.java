@@ -16,6 +16,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry.State;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.testkit.SeededRuns;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -181,6 +182,59 @@ class DrainOrderTest {
         drainFor(30);
         second.poll();
         assertDrainEndsIn(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aLateCommandKeepsItsPlaceWheneverTheClockIsSet(int hours) {
+        Runnable stored = () -> second.command(false).join();
+        Runnable late = () -> {
+            store.setAvailable(false);
+            first.command(true).join();
+            store.setAvailable(true);
+        };
+        for (int position = 0; position < 3; position++) {
+            for (boolean lateIsLast : List.of(true, false)) {
+                first.poll();
+                var events = new ArrayList<>(lateIsLast ? List.of(stored, late) : List.of(late, stored));
+                events.add(position, () -> time.stepWallClock(Duration.ofHours(hours)));
+                for (var event : events) {
+                    event.run();
+                    time.advance(SECOND);
+                }
+                first.poll();
+
+                assertThat(first.eligibility())
+                        .as("step at %s", position)
+                        .isEqualTo(lateIsLast ? Eligibility.DRAINING : Eligibility.ELIGIBLE);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void anUndrainKeepsItsPlaceAmongReportedDrainsWhenTheClockIsSet(int hours) {
+        report(State.DRAINING);
+        second.command(false).join();
+        first.poll();
+
+        time.stepWallClock(Duration.ofHours(hours));
+        report(State.DRAINING);
+        assertThat(first.eligibility()).isEqualTo(Eligibility.ELIGIBLE);
+
+        report(State.HEALTHY);
+        report(State.DRAINING);
+        assertThat(first.eligibility()).isEqualTo(Eligibility.WITHDRAWN_BY_SIDECAR);
+    }
+
+    @Test
+    void anUndrainFromBeforeTheClockIsSetBackEndsNoDrainAtANewGateway() {
+        second.command(false).join();
+        time.stepWallClock(Duration.ofHours(-1));
+
+        report(State.DRAINING);
+
+        assertThat(first.eligibility()).isEqualTo(Eligibility.WITHDRAWN_BY_SIDECAR);
     }
 
     private void drainFor(int seconds) {
