@@ -10,6 +10,7 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
@@ -37,6 +38,9 @@ public record OverviewSum(
                             .toList());
         }
     }
+
+    /// Findings with the same key are shown as one.
+    private record KeyedFinding(List<?> key, SharedFinding shared) {}
 
     record Listener(
             ListenerName name,
@@ -100,35 +104,43 @@ public record OverviewSum(
 
     /// What several gateways find stands once, with the figures of the one that is worst off, which is named first.
     private static List<SharedFinding> findings(EstateOverviews estate) {
-        var all = new ArrayList<SharedFinding>();
+        var all = new ArrayList<KeyedFinding>();
         estate.verdicts()
-                .forEach((gateway, verdict) ->
-                        verdict.findings().forEach(each -> all.add(new SharedFinding(each, List.of(gateway.name())))));
+                .forEach((gateway, verdict) -> all.addAll(withKeys(List.of(gateway.name()), verdict.findings())));
         estate.stale()
-                .forEach((name, why) -> all.add(at(
+                .forEach((name, why) -> all.addAll(withKeys(
                         List.of(name),
                         stale("gateway " + name + " " + why, "its traffic is not shown", "Check that gateway."))));
         if (estate.storeUnavailable()) {
-            all.add(at(
+            all.addAll(withKeys(
                     estate.coverage().gateways(),
                     stale(
                             "the store does not answer",
                             "other gateways are not shown",
                             "Ask each gateway itself; API tokens need no store.")));
         }
-        all.sort(Comparator.comparing(SharedFinding::finding, StoredFinding.WORST_FIRST));
         var distinct = new LinkedHashMap<List<?>, SharedFinding>();
-        for (var each : all) {
-            var finding = each.finding;
-            var key = List.of(
-                    finding.state(), finding.words().cause(), finding.subject().clusters());
-            distinct.merge(key, each, SharedFinding::plus);
-        }
+        all.stream()
+                .sorted(Comparator.comparing(each -> each.shared.finding, StoredFinding.WORST_FIRST))
+                .forEachOrdered(each -> distinct.merge(each.key, each.shared, SharedFinding::plus));
         return new ArrayList<>(distinct.values());
     }
 
-    private static Finding stale(String cause, String effect, String nextStep) {
-        return new Finding(
+    /// Troubles of one process can have the same words. Each has its own amount, so the keys number them.
+    private static List<KeyedFinding> withKeys(List<String> gateways, List<StoredFinding> ofOneProcess) {
+        var counts = new HashMap<List<?>, Integer>();
+        var keyed = new ArrayList<KeyedFinding>();
+        for (var finding : ofOneProcess) {
+            var alike = List.of(
+                    finding.state(), finding.words().cause(), finding.subject().clusters());
+            int number = finding.subject().code() == null ? 1 : counts.merge(alike, 1, Integer::sum);
+            keyed.add(new KeyedFinding(List.of(alike, number), new SharedFinding(finding, gateways)));
+        }
+        return keyed;
+    }
+
+    private static List<StoredFinding> stale(String cause, String effect, String nextStep) {
+        var finding = new Finding(
                 Finding.State.STALE,
                 Finding.Severity.WARNING,
                 Finding.Subject.GATEWAY,
@@ -136,6 +148,7 @@ public record OverviewSum(
                 0,
                 TrafficUnit.REQUESTS,
                 null);
+        return List.of(StoredFinding.of(finding));
     }
 
     private static SharedFinding at(List<String> gateways, Finding finding) {

@@ -103,6 +103,23 @@ class EstateOverviewsIT {
     }
 
     @Test
+    void troublesWithTheSameWordsAreMergedOnlyBetweenGateways() {
+        here.listeners = List.of(new SampleFigures()
+                .fails(new Trouble(false, "tls_handshake_failed", TrafficUnit.CONNECTIONS, null), true, 0, 2)
+                .fails(new Trouble(false, "client_certificate_invalid", TrafficUnit.CONNECTIONS, null), true, 0, 1)
+                .delivers(0, 5)
+                .build());
+        there.listeners = here.listeners;
+        writer.writeIfDue().join();
+
+        assertThat(sum(true).findings())
+                .allMatch(each -> each.gateways().size() == 2)
+                .map(each -> each.finding().words().effect())
+                .containsExactly(
+                        "refused 80 connections in the last minute", "refused 40 connections in the last minute");
+    }
+
+    @Test
     void aGatewayWithoutCurrentFiguresIsStaleUnlessItHasStopped() throws SQLException {
         assertThat(sum(true).findings().getFirst().finding().text()).contains("edge-2 is starting");
 
