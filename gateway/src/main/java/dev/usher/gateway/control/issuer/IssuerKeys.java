@@ -28,6 +28,9 @@ final class IssuerKeys {
     /// Senders of telemetry give up after 10 s.
     static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
+    /// A file has no outage to report early, and its first reading loads many classes, which is slow on a busy machine.
+    private static final Duration FILE_WAIT_MAX = Duration.ofMinutes(1);
+
     /// More than one, so that a sender of invented keys cannot hold up a rotation.
     private static final int DEMANDS_MAX = 2;
 
@@ -99,10 +102,10 @@ final class IssuerKeys {
     void fetch() {
         fetching = true;
         fetchesBegun++;
+        var limit = source.file() == null ? WAIT_MAX : FILE_WAIT_MAX;
         schedule(
-                WAIT_MAX,
-                () -> onProblem(
-                        Objects.requireNonNullElse(problem, "no response within " + WAIT_MAX.toSeconds() + "s")));
+                limit,
+                () -> onProblem(Objects.requireNonNullElse(problem, "no response within " + limit.toSeconds() + "s")));
         var _ = around.fetch().apply(source).whenCompleteAsync(this::onFetched, around::execute);
     }
 

@@ -227,6 +227,31 @@ class JwtCheckerTest {
     }
 
     @Test
+    void aRequestWaitsForAKeysFileThatIsReadSlowly() {
+        var reading = new CompletableFuture<List<SigningKey>>();
+        issuer = _ -> reading;
+        publish(PROD.replace("prod", "prod, keys_file: pom.xml"));
+        var verdicts = new ArrayList<String>();
+
+        ask("10.0.0.1", FIRST.sign(claims()), verdicts);
+        time.advance(Duration.ofSeconds(30));
+        reading.complete(keys(FIRST).join());
+        time.advance(Duration.ZERO);
+
+        assertThat(verdicts).containsExactly(ADMITTED);
+    }
+
+    @Test
+    void aKeysFileThatHangsIsReported() {
+        issuer = _ -> new CompletableFuture<>();
+        publish(PROD.replace("prod", "prod, keys_file: pom.xml"));
+
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(verdict(FIRST.sign(claims()))).isEqualTo("jwt_keys_unavailable");
+    }
+
+    @Test
     void ofTwoIssuersWithOneUrlNeitherCanSignForTheOther() {
         issuer = source -> keys(source.url() == null ? FIRST : NEXT);
         publish(PROD + ", "
