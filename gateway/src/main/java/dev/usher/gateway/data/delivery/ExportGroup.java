@@ -15,7 +15,10 @@ final class ExportGroup {
     private final Map<Executor, LogExport> exports = new LinkedHashMap<>();
     private int gatheredBytes;
     private int gatheredMessages;
-    private boolean due;
+
+    /// The last turn of its lane that it waits for; null until it is due.
+    private @Nullable Long lastTurn;
+
     private boolean started;
     private volatile @Nullable Long sentNanos;
 
@@ -51,14 +54,16 @@ final class ExportGroup {
     /// Called when one of its messages has waited long enough.
     void onDue() {
         synchronized (lane.lock) {
-            due = true;
+            if (lastTurn == null) {
+                lastTurn = lane.lastTurnOfWaiting();
+            }
             lane.advance();
         }
     }
 
     /// The caller holds the lock.
     void startIfDue() {
-        if (due) {
+        if (lastTurn != null && lane.isPast(lastTurn)) {
             start();
         }
     }

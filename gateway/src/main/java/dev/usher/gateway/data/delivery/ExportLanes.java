@@ -61,6 +61,7 @@ public final class ExportLanes {
         private @Nullable ExportShare woken;
 
         private boolean inTurn;
+        private long turns;
 
         private Lane(Key key) {
             this.key = key;
@@ -104,21 +105,33 @@ public final class ExportLanes {
             advance();
         }
 
-        /// A group that is due starts only when it is full, or has taken the batches of all that waited.
+        long lastTurnOfWaiting() {
+            return turns
+                    + waiting.values().stream().mapToInt(SequencedSet::size).sum();
+        }
+
+        boolean isPast(long turn) {
+            return waiting.isEmpty() || turns >= turn;
+        }
+
+        /// A group starts when it is full, or has had a turn for each share that waited when it became due. It waits
+        /// for no later ones, as those may come faster than busy event loops pass the turn on.
         void advance() {
             if (inTurn) {
                 return;
+            }
+            if (!groups.isEmpty()) {
+                groups.getLast().startIfDue();
             }
             if (!waiting.isEmpty() && hasRoom()) {
                 var share = waiting.firstEntry().getValue().getFirst();
                 woken = share;
                 inTurn = true;
+                turns++;
                 share.wakeLater();
                 share.eventLoop.execute(() -> endTurn(share));
             } else if (groups.isEmpty()) {
                 lanes.remove(key, this);
-            } else {
-                groups.getLast().startIfDue();
             }
         }
 

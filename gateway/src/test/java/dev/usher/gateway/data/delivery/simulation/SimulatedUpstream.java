@@ -21,7 +21,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the syslog code simulated connections, timers and memory.
-record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, DirectorSelector directors)
+record SimulatedUpstream(
+        SimulatedProcess process, SyslogSettings settings, DirectorSelector directors, Executor eventLoop)
         implements UpstreamCallbacks {
     /// Native memory and the detection of leaks would take most of the time. The process counts the bytes instead.
     private static final ByteBufAllocator HEAP = new AbstractByteBufAllocator() {
@@ -40,6 +41,10 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
             return false;
         }
     };
+
+    SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, DirectorSelector directors) {
+        this(process, settings, directors, process.eventLoop);
+    }
 
     @Override
     public long nowNanos() {
@@ -79,11 +84,6 @@ record SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, Dire
     @Override
     public void keepJudge(EndpointHealth endpoint) {
         EmptyConnections.keep(endpoint, () -> new OfJudge(this, endpoint));
-    }
-
-    @Override
-    public Executor eventLoop() {
-        return process.eventLoop;
     }
 
     @Override
