@@ -24,6 +24,8 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -42,6 +44,10 @@ public final class EventLoopState {
     private static final int RUNS_PER_REVIEW = 5;
 
     public final EventLoop eventLoop;
+
+    /// For what event loops share. They end one by one, and a task for one that has ended is dropped.
+    public final Executor tasks = this::executeUnlessEnded;
+
     public final EventLoopClusters clusters;
     public final LoopTallies tallies;
     public final OverloadGuard.EventLoopLag lag;
@@ -97,6 +103,16 @@ public final class EventLoopState {
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
+    }
+
+    private void executeUnlessEnded(Runnable task) {
+        try {
+            eventLoop.execute(task);
+        } catch (RejectedExecutionException rejected) {
+            if (!eventLoop.isShutdown()) {
+                throw rejected;
+            }
+        }
     }
 
     private static void logUnread(EndpointHealth endpoint, long messages) {

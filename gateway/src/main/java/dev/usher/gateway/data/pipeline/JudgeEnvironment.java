@@ -67,7 +67,7 @@ record JudgeEnvironment(
 
     @Override
     public Executor eventLoop() {
-        return dialer.state().eventLoop;
+        return dialer.state().tasks;
     }
 
     @Override

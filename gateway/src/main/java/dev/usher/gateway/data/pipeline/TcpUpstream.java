@@ -145,7 +145,7 @@ class TcpUpstream implements UpstreamCallbacks {
 
     @Override
     public Executor eventLoop() {
-        return state.eventLoop;
+        return state.tasks;
     }
 
     @Override
