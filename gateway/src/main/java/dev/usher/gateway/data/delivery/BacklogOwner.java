@@ -53,6 +53,11 @@ public interface BacklogOwner {
         return false;
     }
 
+    /// Whether the gateway does not read the Device for now.
+    default boolean isPaused() {
+        return false;
+    }
+
     /// Whether no more messages are coming for now.
     default boolean rests() {
         return false;

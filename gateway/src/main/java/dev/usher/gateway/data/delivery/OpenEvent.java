@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The batch with the event is held back for a moment, and grows by each further line. Neither a change of connections
 /// nor the spool divides a batch. A Device whose lines come too late for that has *long events*, for which
-/// [CompanyChoice] and [ResendWindow] provide. *Confined to one event loop.*
+/// [CompanyChoice], [ResendWindow] and [SpooledEvent] provide. *Confined to one event loop.*
 final class OpenEvent {
     /// How long the next line is awaited: 50 ms, and a margin for jitter.
     private static final long GAP_NANOS = Duration.ofMillis(60).toNanos();
@@ -29,7 +29,9 @@ final class OpenEvent {
     private @Nullable MessageBatch held;
     private int lines;
     private long readNanos;
+    private long beginNanos;
     private long dueNanos;
+    private boolean wasPaused;
     private boolean hasNewLines;
     private boolean timerRuns;
     private boolean sawLineWithoutPriority;
@@ -44,6 +46,11 @@ final class OpenEvent {
     /// To be called before the lines of each read.
     void onRead() {
         readNanos = callbacks.nowNanos();
+    }
+
+    /// The gateway does not read the Device, so the time that this event takes says nothing about the Device.
+    void onPaused() {
+        wasPaused = true;
     }
 
     /// To be called before `receiver` gets a line with a priority.
@@ -61,6 +68,8 @@ final class OpenEvent {
         receiver.queue.hasLongEvents = longEvents;
         backlog = receiver;
         lines = 1;
+        beginNanos = readNanos;
+        wasPaused = false;
     }
 
     /// Returns the queue for a line without a priority; null if the line belongs to no event.
@@ -72,8 +81,7 @@ final class OpenEvent {
             return null;
         }
         var queue = backlog.queue;
-        var last = queue.lastUnwritten();
-        longEvents |= last == null || last.continuesEvent;
+        longEvents |= !wasPaused && readNanos - beginNanos >= (held == null ? GAP_NANOS : HOLD_NANOS_MAX);
         queue.hasLongEvents = longEvents;
         queue.continuesEvent = true;
         hasNewLines = true;

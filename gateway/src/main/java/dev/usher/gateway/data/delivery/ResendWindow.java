@@ -51,8 +51,8 @@ final class ResendWindow {
     }
 
     /// Whether the first waiting batch may follow those of this transfer. New messages need not wait for a resend.
-    boolean fitsNext(EndpointHealth target, long nowNanos) {
-        if (isBetweenLongEvents() && nowNanos - firstWriteNanos >= lifeNanos(target) / 2) {
+    boolean fitsNext(Transfer transfer) {
+        if (isBetweenLongEvents() && transfer.openNanos() >= lifeNanos(transfer.endpoint()) / 2) {
             return false;
         }
         var next = queue.nextHistory();
@@ -60,10 +60,7 @@ final class ResendWindow {
     }
 
     private boolean isBetweenLongEvents() {
-        return queue.hasLongEvents
-                && queue.unconfirmedBytes() > 0
-                && queue.waitingBytes() > 0
-                && !queue.next().continuesEvent;
+        return queue.hasLongEvents && settings.resend() && queue.waitingBytes() > 0 && !queue.next().continuesEvent;
     }
 
     /// The age at which a [DirectorConnection] that is not shared ends by itself.

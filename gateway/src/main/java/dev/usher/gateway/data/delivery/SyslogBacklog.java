@@ -37,6 +37,7 @@ final class SyslogBacklog implements Backlog {
     private final CompanyChoice companies;
     private final PendingReceipts pending = new PendingReceipts();
     private final BacklogBarrier barrier = new BacklogBarrier();
+    private final SpooledEvent spooledEvent = new SpooledEvent();
 
     /// Where messages go while it can be selected.
     private @Nullable EndpointHealth endpoint;
@@ -97,7 +98,7 @@ final class SyslogBacklog implements Backlog {
     }
 
     boolean isEmpty() {
-        return isIdle() && pending.isEmpty();
+        return isIdle() && pending.isEmpty() && !spooledEvent.isOpen();
     }
 
     /// Whether Directors seem to have read all its messages, though receipts may be pending.
@@ -204,6 +205,7 @@ final class SyslogBacklog implements Backlog {
         overflow.rescue(this);
         overflow.release(this);
         barrier.lift();
+        spooledEvent.end();
     }
 
     /// Does whatever can be done now: takes receipts, writes, and leaves the rest to the overflow.
@@ -225,6 +227,7 @@ final class SyslogBacklog implements Backlog {
         if (barrier.isSet() && !hasWritten() && (queue.nextHistory() == History.NEW || isOverdue())) {
             barrier.lift();
         }
+        spooledEvent.endIfComplete(queue, finishing, nowNanos);
         owner.onQueueChanged();
     }
 
@@ -312,7 +315,7 @@ final class SyslogBacklog implements Backlog {
     private boolean write(Sending current, long nowNanos) {
         var target = current.transfer.endpoint();
         while (hasWaiting() && !window.isFull()) {
-            if (!window.fitsNext(target, nowNanos) || !current.company.admits(companies.next(queue, nowNanos))) {
+            if (!window.fitsNext(current.transfer) || !current.company.admits(companies.next(queue, nowNanos))) {
                 return false;
             }
             if (owner.followsAnother() || isBehind()) {
@@ -430,7 +433,12 @@ final class SyslogBacklog implements Backlog {
             barrier.set(spool);
             sending.transfer.urge();
         }
-        queue.spoolFirst((batch, release) -> barrier.append(spool, batch, release));
+        queue.spoolFirst((batch, release) -> {
+            if (queue.hasLongEvents) {
+                spooledEvent.keepOpen(spool, batch.origin(), callbacks.nowNanos());
+            }
+            barrier.append(spool, batch, release);
+        });
     }
 
     @Override
@@ -462,7 +470,8 @@ final class SyslogBacklog implements Backlog {
     /// After the end of a Device's connection, its next one could overtake what waits.
     @Override
     public boolean canWait(long messagesAhead) {
-        return !finishing && !barrier.isSet() && messagesAhead <= NEARLY_REPLAYED;
+        boolean followsEvent = spooledEvent.isOpen() && queue.next().continuesEvent;
+        return !finishing && !followsEvent && !barrier.isSet() && messagesAhead <= NEARLY_REPLAYED;
     }
 
     @Override

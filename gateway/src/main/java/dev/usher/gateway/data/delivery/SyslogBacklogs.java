@@ -28,6 +28,7 @@ public final class SyslogBacklogs {
     private final DirectorSelector directors;
     private final Supplier<SyslogBacklog> factory;
     private final OpenEvent event;
+    private final BacklogOwner owner;
 
     /// The records of an export are never joined.
     private final boolean keepsEvents;
@@ -47,6 +48,7 @@ public final class SyslogBacklogs {
         this.turns = new WeightedTurns(directors.nextFirstTurn());
         this.factory = () -> new SyslogBacklog(settings, callbacks, accounting, overflows.get(), owner);
         this.event = new OpenEvent(callbacks, settings.queueBytes(), this::advance);
+        this.owner = owner;
         this.keepsEvents = !settings.exportsOtlp();
     }
 
@@ -110,6 +112,9 @@ public final class SyslogBacklogs {
         event.hold();
         for (int i = 0; i < all.size() && !aborted; i++) {
             all.get(i).advance();
+        }
+        if (owner.isPaused()) {
+            event.onPaused();
         }
     }
 

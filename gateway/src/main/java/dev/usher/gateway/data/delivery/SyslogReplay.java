@@ -15,6 +15,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportStanding;
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,6 +47,9 @@ public final class SyslogReplay extends Replay {
 
     private static final int HELD_MAX = 8;
 
+    /// How long a [SpooledEvent] is held back in all.
+    private static final long EVENT_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
     private final Environment environment;
     private final SyslogSettings settings;
     private final boolean mayShareConnections;
@@ -60,6 +64,7 @@ public final class SyslogReplay extends Replay {
     /// The sender that has the latest event of each connection; see [OpenEvent].
     private final Map<SpoolOrigin, Sender> events = new HashMap<>();
 
+    private long lastNumber;
     private long waitingBytes;
     private long heldBytes;
     private boolean resting;
@@ -209,8 +214,12 @@ public final class SyslogReplay extends Replay {
         var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, settings.exportsOtlp()));
         // Another connection of the source has come between the lines of an event, so this one is kept apart.
         boolean interrupted = continued != null && !origin.equals(continued.lastOrigin);
-        boolean alone =
-                !mayShareConnections || interrupted || line.open.containsKey(own) || framing.mayLookCounted(batch);
+        boolean opensEvent = beginsEvent && reader.queue.hasOpenEvent(origin);
+        boolean alone = !mayShareConnections
+                || interrupted
+                || opensEvent
+                || line.open.containsKey(own)
+                || framing.mayLookCounted(batch);
         var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
         var sender = line.open.get(key);
         if (sender == null) {
@@ -219,11 +228,16 @@ public final class SyslogReplay extends Replay {
             senders.add(sender);
         }
         sender.lastOrigin = origin;
-        if (beginsEvent) {
-            events.put(origin, sender);
+        var previous = beginsEvent ? events.put(origin, sender) : null;
+        if (previous != null) {
+            previous.releaseEvent();
         }
         var queue = sender.backlog.queue;
-        framing.write(batch, queue, settings.exportsOtlp() ? 0 : (int) queue.waitingBytes() / 4);
+        if (opensEvent || sender.event != null) {
+            sender.holdEvent(batch);
+        } else {
+            framing.write(batch, queue, settings.exportsOtlp() ? 0 : (int) queue.waitingBytes() / 4);
+        }
         sender.fed = true;
         sender.recount();
         return true;
@@ -245,9 +259,12 @@ public final class SyslogReplay extends Replay {
                 .filter(sender -> sender.backlog.reader() != null && sender.backlog.isAlone())
                 .count();
         for (var line : lines.values()) {
-            boolean first = true;
+            long numberMax = Long.MAX_VALUE;
+            var last = line.senders.getLast();
             for (var sender : line.senders) {
                 var backlog = sender.backlog;
+                sender.checkEvent(full);
+                boolean first = sender.number <= numberMax;
                 boolean connects = first && backlog.reader() == null && backlog.isAlone();
                 boolean inTurn = first
                         && !blocked
@@ -255,11 +272,25 @@ public final class SyslogReplay extends Replay {
                         && !reader.queue.hasBarrier(sender.source.address)
                         && (sender.inTurn || !reader.isReading() && (full || reader.isAtEnd()))
                         && (!connects || alone++ < CONNECTIONS_MAX);
-                sender.update(inTurn, resting || alone >= CONNECTIONS_MAX, !sender.equals(line.senders.getLast()));
-                first &= backlog.letsOthersPass();
+                // A young connection could not end before the Device's next event is spooled too.
+                boolean rests = resting && sender.event == null || alone >= CONNECTIONS_MAX;
+                sender.update(inTurn, rests, !sender.equals(last) && last.number > sender.passedUpTo);
+                numberMax = backlog.letsOthersPass() ? numberMax : Math.min(numberMax, sender.passedUpTo);
             }
         }
+        letOtherSourcesLeave();
         return true;
+    }
+
+    /// Rounds count as read in their order, so events that are held in turn would keep every source in the spool.
+    private void letOtherSourcesLeave() {
+        boolean hasAll = !reader.isReading() && !reader.isStopped() && reader.isAtEnd() && reader.peek() == null;
+        if (hasAll && senders.stream().anyMatch(sender -> sender.key.origin != null)) {
+            reader.queue.markDeliveredExcept(senders.stream()
+                    .filter(sender -> !sender.backlog.letsOthersPass())
+                    .map(Sender::source)
+                    .toList());
+        }
     }
 
     @Override
@@ -320,7 +351,15 @@ public final class SyslogReplay extends Replay {
         private final SenderKey key;
         private final SpoolOrigin origin;
         private final SyslogBacklog backlog;
+        private final long number = ++lastNumber;
         private @Nullable SpoolOrigin lastOrigin;
+
+        /// The last batch, while it is held back for further lines of a [SpooledEvent].
+        private @Nullable MessageBatch event;
+
+        /// Senders up to this number began while its Device's connection was open, so they need not follow it.
+        private long passedUpTo;
+
         private boolean fed;
         private boolean inTurn;
         private boolean rests;
@@ -335,6 +374,42 @@ public final class SyslogReplay extends Replay {
             var accounting = new TrafficCounter(environment.counters(), source.directors, true);
             this.backlog = new SyslogBacklog(
                     settings, environment.upstream(origin, source.directors), accounting, overflow, this);
+        }
+
+        /// Gathers the lines of an event in one batch, which no change of connections divides.
+        void holdEvent(SpoolBatch batch) {
+            var queue = backlog.queue;
+            var last = queue.lastUnwritten();
+            if (event == null && last != null) {
+                last.messagesMax = 0;
+            }
+            releaseEvent();
+            queue.continuesEvent = true;
+            framing.write(batch, queue, 0);
+            queue.continuesEvent = false;
+            event = Objects.requireNonNull(queue.lastUnwritten());
+            event.held = true;
+        }
+
+        void checkEvent(boolean full) {
+            if (event == null) {
+                return;
+            }
+            // This is checked first, as another event loop may append the last lines and end the event at any time.
+            boolean open = reader.queue.hasOpenEvent(origin);
+            boolean complete = !open && !reader.isReading() && reader.isAtEnd();
+            if (complete || full || reader.isStopped() || ticker.nanos() - event.arrivalNanos >= EVENT_NANOS_MAX) {
+                releaseEvent();
+            }
+            passedUpTo = open && !key.overtaken ? lastNumber : passedUpTo;
+        }
+
+        void releaseEvent() {
+            if (event != null) {
+                event.held = false;
+                event = null;
+                fed = true;
+            }
         }
 
         void update(boolean nowInTurn, boolean nowRests, boolean nowAwaited) {

@@ -45,6 +45,9 @@ public final class SpoolQueue {
     /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
     private final AtomicIntegerArray barriers = new AtomicIntegerArray(SOURCE_BUCKETS);
 
+    /// For each open connection, how many of its backlogs may append further lines of an event.
+    private final Map<SpoolOrigin, Integer> openEvents = new ConcurrentHashMap<>();
+
     private final AtomicLong liftedBarriers = new AtomicLong();
     private final AtomicLong appended = new AtomicLong();
     private final AtomicLong rewindsRequested = new AtomicLong();
@@ -61,6 +64,20 @@ public final class SpoolQueue {
     private long rewindsDone;
 
     private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0);
+
+    /// How many of the appended messages had been read when a read last found no more.
+    private volatile long readToEnd;
+
+    private volatile Passed passed = Passed.NONE;
+
+    /// So many of the appended messages can no longer be overtaken, except those of the `waiting` hashes of sources.
+    private record Passed(long messages, BitSet waiting) {
+        static final Passed NONE = new Passed(0, new BitSet());
+
+        long of(@Nullable IpAddress source) {
+            return source == null || waiting.get(bucket(source)) ? 0 : messages;
+        }
+    }
 
     private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release, long steppedMillis) {}
 
@@ -144,7 +161,8 @@ public final class SpoolQueue {
     public long messagesAhead(@Nullable IpAddress source) {
         var now = backlog;
         long last = source == null ? appended.get() : lastOfSource.get(bucket(source));
-        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - now.delivered);
+        long delivered = Math.max(now.delivered, passed.of(source));
+        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
     }
 
     /// Those that this process has to deliver.
@@ -171,7 +189,21 @@ public final class SpoolQueue {
         return barriers.get(bucket(source)) > 0;
     }
 
-    /// How many barriers were lifted. Each is counted before [#hasBarrier] shows its end.
+    /// Keeps the replay of the last event of `origin` waiting, until [#endEvent].
+    public void openEvent(SpoolOrigin origin) {
+        openEvents.merge(origin, 1, Integer::sum);
+    }
+
+    public void endEvent(SpoolOrigin origin) {
+        liftedBarriers.incrementAndGet();
+        openEvents.computeIfPresent(origin, (_, count) -> count == 1 ? null : count - 1);
+    }
+
+    public boolean hasOpenEvent(SpoolOrigin origin) {
+        return !openEvents.isEmpty() && openEvents.containsKey(origin);
+    }
+
+    /// How many barriers and open events have ended. Each is counted before its end shows.
     public long liftedBarriers() {
         return liftedBarriers.get();
     }
@@ -208,6 +240,9 @@ public final class SpoolQueue {
             try {
                 write();
                 chunk = segments.read(consume);
+                if (chunk == null && segments.all().stream().noneMatch(Segment::hasUnread)) {
+                    readToEnd = stored;
+                }
             } finally {
                 done.accept(chunk);
             }
@@ -220,6 +255,13 @@ public final class SpoolQueue {
                 each.segment.deliveredMessages = Math.max(each.segment.deliveredMessages, each.end.messages())));
     }
 
+    /// The same for all that was read, but for some sources. The replay must have come to the end of the queue.
+    public void markDeliveredExcept(List<IpAddress> sources) {
+        var waiting = new BitSet();
+        sources.forEach(source -> waiting.set(bucket(source)));
+        passed = new Passed(readToEnd, waiting);
+    }
+
     /// Forgets chunks for good.
     public void confirm(List<SpoolChunk.Receipt> receipts) {
         disk.execute(() -> segments.confirm(receipts));
@@ -228,8 +270,10 @@ public final class SpoolQueue {
     /// Has all that is not confirmed read again. Earlier receipts are void.
     public void rewind() {
         rewindsRequested.incrementAndGet();
+        passed = Passed.NONE;
         disk.execute(() -> {
             rewindsDone++;
+            readToEnd = 0;
             segments.all().forEach(Segment::rewind);
         });
     }

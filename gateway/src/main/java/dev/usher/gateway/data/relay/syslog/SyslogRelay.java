@@ -283,6 +283,11 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     }
 
     @Override
+    public boolean isPaused() {
+        return device.isPaused();
+    }
+
+    @Override
     public boolean rests() {
         return isClosing() && HalfClose.isSilence(clock.at(callbacks.nowNanos()) - lastMessageNanos);
     }

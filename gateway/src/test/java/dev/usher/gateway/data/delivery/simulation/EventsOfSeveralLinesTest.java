@@ -64,10 +64,112 @@ class EventsOfSeveralLinesTest {
         assertThat(events).allMatch(event -> isWhole(gateway, event));
     }
 
+    /// Each new connection takes longer than messages may wait in memory.
+    @ParameterizedTest
+    @CsvSource({"8, 50, false", "3, 80, false", "3, 400, false", "3, 400, true", "4, 900, false"})
+    void longEventsReachAFarDirectorWholeThroughTheSpool(int lines, int gapMillis, boolean spread) {
+        var gateway = start(spread, true);
+        gateway.world.latencyMillis = 100;
+        gateway.world.handshakeMillis = 400;
+
+        for (int i = 0; i < 60; i++) {
+            write(gateway, lines, gapMillis);
+            gateway.world.time.pass(i % 20 == 0 ? 70_000 : i < 20 ? 100 : i < 40 ? 100 * (i - 20) : 9_000 + 10 * i);
+        }
+
+        assertThat(events.stream().skip(gapMillis > 50 ? DEVICES : 0).filter(event -> !isWhole(gateway, event)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"130", "400", "900"})
+    void devicesWhoseEventsOverlapLeaveTheSpoolBetweenEvents(int gapMillis) {
+        var gateway = start(false, true);
+        var audit = gateway.world.audit;
+        for (int step = 0; step < 30_000 / gapMillis; step++) {
+            boolean drained = step < 9;
+            gateway.world.directors.forEach(each -> each.drained = drained);
+            gateway.world.time.pass(gapMillis);
+            events.add(new ArrayList<>());
+            for (int event = Math.max(0, step - DEVICES + 1); event <= step; event++) {
+                audit.omitsPriorities = event < step;
+                gateway.receive(event % DEVICES, 1);
+                events.get(event).add(audit.messages().getLast());
+            }
+        }
+
+        assertThat(gateway.world.stored()).isEmpty();
+        gateway.world.time.pass(5_000);
+        assertThat(events.stream().skip(DEVICES).filter(event -> !isWhole(gateway, event)))
+                .isEmpty();
+    }
+
+    @Test
+    void anEndlessEventIsStoredInTimeAndReplayedInTheEnd() {
+        var gateway = start(false, true);
+        write(gateway, 2, 400);
+        gateway.world.time.pass(70_000);
+        gateway.world.handshakeMillis = 400;
+
+        write(gateway, 20, 400);
+        gateway.world.time.pass(500);
+
+        var stored = gateway.world.stored();
+        assertThat(gateway.world.audit.messages()).allMatch(message -> message.read || stored.contains(message));
+        assertThat(events).allMatch(event -> event.getFirst().read);
+    }
+
     @Test
     void devicesWithShortGapsShareAgainAfterAMinute() {
         var gateway = start(false, false);
         write(gateway, 3, 20);
+
+        assertSharingAfterAMinute(gateway);
+    }
+
+    @Test
+    void aPauseByTheGatewayIsNoGap() {
+        var gateway = start(false, false);
+        gateway.world.devicesAreThrottled = true;
+        write(gateway, 3, 400);
+        gateway.world.devicesAreThrottled = false;
+
+        assertSharingAfterAMinute(gateway);
+    }
+
+    @Test
+    void aFullQueueIsNoGap() {
+        var gateway = start(false, false, 2048);
+        write(gateway, 1, 0);
+        gateway.world.audit.omitsPriorities = true;
+        for (int i = 0; i < 40 * DEVICES; i++) {
+            gateway.receive(i % DEVICES, 25);
+            gateway.world.time.pass(1);
+        }
+
+        assertSharingAfterAMinute(gateway);
+    }
+
+    @Test
+    void slowDevicesShareAgainIfTheDirectorRejectsConnections() {
+        var gateway = start(false, false);
+        gateway.world.directors.get(1).drained = true;
+        gateway.world.time.pass(1_000);
+        write(gateway, 3, 400);
+        gateway.world.time.pass(70_000);
+        gateway.world.connectionsMax = 4;
+        gateway.world.audit.allowResends();
+
+        for (int i = 0; i < 10; i++) {
+            write(gateway, 1, 0);
+            gateway.world.time.pass(20_000);
+        }
+
+        assertThat(gateway.world.audit.messages()).allMatch(message -> message.read);
+        assertSharingAfterAMinute(gateway);
+    }
+
+    private void assertSharingAfterAMinute(SimulatedProcess gateway) {
         gateway.world.time.pass(70_000);
         events.clear();
 
@@ -134,12 +236,15 @@ class EventsOfSeveralLinesTest {
     }
 
     private static SimulatedProcess start(boolean spread, boolean spool) {
-        int ample = SimulatedSetup.AMPLE_BYTES;
+        return start(spread, spool, SimulatedSetup.AMPLE_BYTES);
+    }
+
+    private static SimulatedProcess start(boolean spread, boolean spool, int queueBytes) {
         var setup = new SimulatedSetup(
                 Transport.TCP,
-                spool ? ample : 0,
+                spool ? SimulatedSetup.AMPLE_BYTES : 0,
                 false,
-                ample,
+                queueBytes,
                 spread,
                 true,
                 true,

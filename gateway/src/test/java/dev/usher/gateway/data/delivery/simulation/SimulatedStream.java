@@ -68,6 +68,10 @@ final class SimulatedStream implements StreamSocket {
             }
 
             watchIdleness();
+            if (director.streams.size() > world.connectionsMax) {
+                sendReset();
+                closeAtDirector();
+            }
             listener.onConnected();
         });
     }

@@ -186,6 +186,11 @@ final class SimulatedTcpListener extends SimulatedListener {
             return BatchOrigins.ofConnection(new SpoolOrigin(source, 1, source, 1, "", ""));
         }
 
+        @Override
+        public boolean isPaused() {
+            return isFull() || world.devicesAreThrottled;
+        }
+
         boolean isFull() {
             return backlogs.waitingBytes() >= syslog().queueBytes();
         }

@@ -41,6 +41,11 @@ final class SimulatedWorld {
     int statusOfInvalid = 400;
 
     boolean devicesDisconnect = true;
+    boolean devicesAreThrottled;
+
+    /// A Director resets further connections at once, as syslog-ng does.
+    int connectionsMax = Integer.MAX_VALUE;
+
     boolean socketsBlock = true;
     Routing routing = Routing.ALL_TO_MAIN;
 
