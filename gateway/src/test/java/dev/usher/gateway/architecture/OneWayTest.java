@@ -38,7 +38,8 @@ class OneWayTest {
                         "Authoriser.runStages",
                         "Authoriser.canSetHeaders");
         assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
-        assertThat(callers(OverloadGuard.class, "requests")).containsOnly("Authoriser.isShed");
+        assertThat(callers(OverloadGuard.class, "wouldAdmitRequest")).containsOnly("Authoriser.isShed");
+        assertThat(callers(OverloadGuard.EventLoopLag.class, "tryAdmit")).containsOnly("Authoriser.isShed");
     }
 
     /// The status of a cluster shows who is in rotation, and picks nobody.
