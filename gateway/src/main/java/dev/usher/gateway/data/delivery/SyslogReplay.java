@@ -285,7 +285,7 @@ public final class SyslogReplay extends Replay {
     /// Rounds count as read in their order, so events that are held in turn would keep every source in the spool.
     private void letOtherSourcesLeave() {
         boolean hasAll = !reader.isReading() && !reader.isStopped() && reader.isAtEnd() && reader.peek() == null;
-        if (hasAll && senders.stream().anyMatch(sender -> sender.key.origin != null)) {
+        if (hasAll && senders.stream().anyMatch(sender -> sender.hasHeldEvent)) {
             reader.queue.markDeliveredExcept(senders.stream()
                     .filter(sender -> !sender.backlog.letsOthersPass())
                     .map(Sender::source)
@@ -360,6 +360,7 @@ public final class SyslogReplay extends Replay {
         /// Senders up to this number began while its Device's connection was open, so they need not follow it.
         private long passedUpTo;
 
+        private boolean hasHeldEvent;
         private boolean fed;
         private boolean inTurn;
         private boolean rests;
@@ -389,6 +390,7 @@ public final class SyslogReplay extends Replay {
             queue.continuesEvent = false;
             event = Objects.requireNonNull(queue.lastUnwritten());
             event.held = true;
+            hasHeldEvent = true;
         }
 
         void checkEvent(boolean full) {
