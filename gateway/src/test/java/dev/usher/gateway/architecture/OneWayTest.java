@@ -57,7 +57,7 @@ class OneWayTest {
         assertThat(callers(Authoriser.class, "<init>"))
                 .containsOnly(
                         "HttpPipeline.serve",
-                        "PooledLogExporter.send",
+                        "PooledLogExporter.sendHere",
                         "TcpConnectionSetup.<init>",
                         "UdpSocketPipeline.<init>",
                         "HypotheticalRun.authorise");

@@ -11,6 +11,9 @@ final class ExportGroup {
     /// So much waits no longer for other messages.
     private static final int WORTHWHILE_BYTES = 512 << 10;
 
+    /// The lowest number that no other group of the lane had when this one began.
+    final int place;
+
     private final ExportLanes.Lane lane;
     private final Map<Executor, LogExport> exports = new LinkedHashMap<>();
     private int gatheredBytes;
@@ -22,7 +25,8 @@ final class ExportGroup {
     private boolean started;
     private volatile @Nullable Long sentNanos;
 
-    ExportGroup(ExportLanes.Lane lane) {
+    ExportGroup(ExportLanes.Lane lane, int place) {
+        this.place = place;
         this.lane = lane;
     }
 
@@ -71,7 +75,7 @@ final class ExportGroup {
     private void start() {
         if (!started) {
             started = true;
-            var merged = exports.size() > 1 ? new MergedRequest(lane.key.endpoint(), exports.size()) : null;
+            var merged = exports.size() > 1 ? new MergedRequest(lane.key.endpoint(), place, exports.size()) : null;
             exports.forEach((eventLoop, export) -> eventLoop.execute(() -> export.start(merged)));
         }
     }

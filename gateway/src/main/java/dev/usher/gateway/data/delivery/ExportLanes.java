@@ -85,7 +85,9 @@ public final class ExportLanes {
             if (export != null || groups.size() >= GROUPS_MAX) {
                 return export;
             }
-            groups.add(new ExportGroup(this));
+            int takenPlaces =
+                    groups.stream().mapToInt(group -> 1 << group.place).sum();
+            groups.add(new ExportGroup(this, Integer.numberOfTrailingZeros(~takenPlaces)));
             return groups.getLast().add(share, batch);
         }
 

@@ -132,7 +132,7 @@ final class LogExport {
                 : into.add(callbacks, bytes, part.messages(), done);
         merged = request == null ? null : into;
         if (request == null) {
-            request = callbacks.exporter().send(directors, endpoint, bytes, done);
+            request = callbacks.exporter().send(directors, endpoint, group.place, bytes, done);
         }
         inFlight = new InFlight(
                 part, request, callbacks.nowNanos(), size, merged == null ? body.onlySource() : null, witnessed);
@@ -243,10 +243,14 @@ final class LogExport {
 
     /// Called when a backlog takes its batches back.
     void onLeft(ExportShare share) {
-        if (inFlight != null && inFlight.request.wasSent()) {
+        shares.remove(share);
+        if (inFlight != null && shares.isEmpty()) {
+            inFlight.request.cancel();
+        }
+        // A request that goes on for other backlogs may still be sent.
+        if (inFlight != null && (!shares.isEmpty() || inFlight.request.wasSent())) {
             inFlight.part.batchesOf(share).forEach(batch -> share.queue.onReached(batch, endpoint.director()));
         }
-        shares.remove(share);
         if (shares.isEmpty()) {
             end();
         }

@@ -22,11 +22,13 @@ public interface LogExporter {
 
     /// Sends an `ExportLogsServiceRequest`, and takes over `body`.
     ///
+    /// @param place differs between the requests that a listener has at `endpoint` at one time, and is small
     /// @param done called once in a later task, unless the request is cancelled before
-    Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done);
+    Request send(DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done);
 
+    /// *Thread-safe.*
     interface Request {
-        /// Whether the Director may have got it.
+        /// Whether the Director may have got it. After [#cancel] that does not become true any more.
         boolean wasSent();
 
         /// Whether a part of it is still in the gateway's process.
@@ -45,7 +47,7 @@ public interface LogExporter {
             long waitMillis,
             long rejectedRecords,
             @Nullable String quote) {
-        static Answer ofGateway(RejectionCause cause) {
+        public static Answer ofGateway(RejectionCause cause) {
             return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
         }
 

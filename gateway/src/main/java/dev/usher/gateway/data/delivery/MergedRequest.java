@@ -1,9 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBuf;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -13,26 +11,24 @@ import org.jspecify.annotations.Nullable;
 /// One request with the bodies of several event loops: protobuf reads messages that stand end to end as one. The event
 /// loop that is ready last sends it, and each gets the answer. *Thread-safe.*
 final class MergedRequest {
-    private static final Duration WATCH_INTERVAL = Duration.ofMillis(10);
 
     private final EndpointHealth endpoint;
+    private final int place;
 
     /// Those that still want the answer.
     private final List<Part> parts = new ArrayList<>();
 
     private int awaitedLoops;
     private int bytes;
-    private @Nullable Sent sent;
-    private boolean answered;
+    private volatile LogExporter.@Nullable Request request;
     private long answeredNanos;
     private boolean reported;
-    private volatile boolean inProcess = true;
-    private volatile boolean mayHaveArrived = true;
 
-    /// @param request confined to `eventLoop`
-    private record Sent(Executor eventLoop, LogExporter.Request request) {}
+    /// Whether it was answered or cancelled.
+    private volatile boolean ended;
 
-    MergedRequest(EndpointHealth endpoint, int eventLoops) {
+    MergedRequest(EndpointHealth endpoint, int place, int eventLoops) {
+        this.place = place;
         this.endpoint = endpoint;
         this.awaitedLoops = eventLoops;
     }
@@ -56,9 +52,8 @@ final class MergedRequest {
         try {
             var body = callbacks.allocator().directBuffer(bytes, bytes);
             parts.forEach(part -> body.writeBytes(part.body));
-            var request = callbacks.exporter().send(directors, endpoint, body, answer -> onAnswer(answer, callbacks));
-            sent = new Sent(callbacks.eventLoop(), request);
-            watch(request, callbacks.timers());
+            request =
+                    callbacks.exporter().send(directors, endpoint, place, body, answer -> onAnswer(answer, callbacks));
         } catch (RuntimeException | OutOfMemoryError error) {
             onAnswer(LogExporter.Answer.ofGateway(callbacks.onInternalError(error)), callbacks);
         } finally {
@@ -66,21 +61,10 @@ final class MergedRequest {
         }
     }
 
-    /// Only the request's own event loop may ask whether it has left the process.
-    private void watch(LogExporter.Request request, Timers timers) {
-        if (inProcess && request.isInProcess()) {
-            timers.after(WATCH_INTERVAL, () -> watch(request, timers));
-        } else {
-            inProcess = false;
-        }
-    }
-
     /// A partial success does not say which records it has rejected, so they count for the first parts.
     private synchronized void onAnswer(LogExporter.Answer answer, QueueCallbacks callbacks) {
-        answered = true;
+        ended = true;
         answeredNanos = callbacks.nowNanos();
-        inProcess = false;
-        mayHaveArrived = sent != null && sent.request.wasSent();
         long rejected = answer.rejectedRecords();
         for (var part : parts) {
             var own = answer.withRejected(Math.min(rejected, part.messages));
@@ -107,16 +91,11 @@ final class MergedRequest {
     private synchronized void remove(Part part) {
         parts.remove(part);
         if (awaitedLoops > 0) {
+            part.withdrawn = true;
             part.body.release();
-        } else if (parts.isEmpty() && sent != null) {
-            sent.eventLoop.execute(this::cancelRequest);
-        }
-    }
-
-    private synchronized void cancelRequest() {
-        if (!answered && sent != null) {
-            inProcess = false;
-            sent.request.cancel();
+        } else if (parts.isEmpty() && request != null) {
+            request.cancel();
+            ended = true;
         }
     }
 
@@ -127,6 +106,7 @@ final class MergedRequest {
         private final int messages;
         private final Consumer<LogExporter.Answer> done;
         private boolean cancelled;
+        private boolean withdrawn;
 
         Part(Executor eventLoop, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
             this.eventLoop = eventLoop;
@@ -141,21 +121,23 @@ final class MergedRequest {
             }
         }
 
-        /// Until the answer it is true, as the request goes on for the other event loops.
+        /// A request that goes on for the other event loops may still be sent.
         @Override
         public boolean wasSent() {
-            return mayHaveArrived;
+            return !withdrawn && (!ended || request != null && request.wasSent());
         }
 
         @Override
         public boolean isInProcess() {
-            return inProcess;
+            return request == null || request.isInProcess();
         }
 
         @Override
         public void cancel() {
-            cancelled = true;
-            remove(this);
+            if (!cancelled) {
+                cancelled = true;
+                remove(this);
+            }
         }
     }
 }

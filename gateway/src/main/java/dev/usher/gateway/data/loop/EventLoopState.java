@@ -67,6 +67,9 @@ public final class EventLoopState {
 
     /// The same for all event loops.
     public final DirectorConnections directorConnections;
+    /// Those of all event loops, in a fixed order.
+    public final List<EventLoopState> all;
+
     /// A shutdown waits for these too.
     public int exchangesAwaitingJwtCheck;
 
@@ -84,7 +87,9 @@ public final class EventLoopState {
             ProcessCondition condition,
             ReconnectTargets targets,
             DirectorConnections directorConnections,
+            List<EventLoopState> all,
             EventLoop eventLoop) {
+        this.all = all;
         this.ticker = shared.ticker();
         this.directorConnections = directorConnections;
         this.condition = condition;

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -22,10 +23,12 @@ public final class EventLoops {
     public EventLoops(
             DataPlaneDependencies shared, NettyResources netty, ProcessCondition condition, ReconnectTargets targets) {
         var connections = new DirectorConnections();
+        var all = new CopyOnWriteArrayList<EventLoopState>();
         for (var executor : netty.eventLoops()) {
             var eventLoop = (EventLoop) executor;
-            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, connections, eventLoop));
+            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, connections, all, eventLoop));
         }
+        all.addAll(states.values());
     }
 
     /// Runs `action` on each event loop, and does not wait for it.

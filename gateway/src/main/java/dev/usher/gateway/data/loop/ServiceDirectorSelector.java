@@ -55,7 +55,12 @@ public final class ServiceDirectorSelector implements DirectorSelector {
 
     @Override
     public ServiceDirectorSelector copy() {
-        return new ServiceDirectorSelector(clusters, exchange, traffic, mayUseDirectors);
+        return copyFor(clusters);
+    }
+
+    /// A copy for the event loop that has `ofEventLoop`.
+    public ServiceDirectorSelector copyFor(EventLoopClusters ofEventLoop) {
+        return new ServiceDirectorSelector(ofEventLoop, exchange, traffic, mayUseDirectors);
     }
 
     /// Selects from another cluster or service from now on.

@@ -11,15 +11,18 @@ import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ListenerContext;
+import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.loop.UpstreamConnector;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
 import dev.usher.gateway.data.relay.http.exchange.RequestStages;
 import dev.usher.gateway.data.relay.http.logs.LogRequest;
+import dev.usher.gateway.data.relay.http.logs.LogRequestHandle;
 import dev.usher.gateway.data.relay.http.message.ForwardingHeaders;
 import dev.usher.gateway.data.relay.http.message.IdentityFields;
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +45,25 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
         return state.clusters.appliedSnapshot().deviceName(source);
     }
 
+    /// Each place has its event loop. If every event loop sent its own few requests, their connections would expire in
+    /// between.
     @Override
-    public Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done) {
+    public Request send(
+            DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done) {
+        var sender = state.all.get(Math.floorMod(Objects.hash(listener.name, endpoint) + place, state.all.size()));
+        var atSender = ((ServiceDirectorSelector) directors).copyFor(sender.clusters);
+        var handle = new LogRequestHandle(state.tasks, sender.tasks, done);
+        sender.tasks.execute(() -> {
+            try {
+                new PooledLogExporter(listener, sender).sendHere(atSender, endpoint, body, handle);
+            } catch (RuntimeException | OutOfMemoryError error) {
+                handle.onEnded(Answer.ofGateway(sender.condition.reportInternalError(error)), false);
+            }
+        });
+        return handle;
+    }
+
+    private void sendHere(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, LogRequestHandle handle) {
         var connection = AdmittedConnection.of(listener, NOBODY, NOBODY);
         var authoriser = new Authoriser(listener, state, null);
         var dispatcher = new Dispatcher(listener, state, directors, endpoint);
@@ -59,13 +79,12 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
                 NOBODY,
                 ForwardingHeaders.NONE,
                 new IdentityFields.Cache());
-        var request = new LogRequest(context, state.eventLoop, body, done);
+        var request = new LogRequest(context, state.eventLoop, body, handle);
         var routed = directors.routed();
         var host = routed.cluster()
                 .service(routed.service())
                 .hostOfDirector(endpoint.address().host(), endpoint.address().port());
         request.send(new AuthenticatedExchange(routed, null), host, dispatcher);
-        return request;
     }
 
     /// The backlogs choose the Director, and send again.

@@ -92,6 +92,16 @@ class ExportsOfManyLoopsIT {
     }
 
     @Test
+    void devicesThatSendInTurnReuseTheConnections() throws IOException {
+        for (int i = 0; i < 8; i++) {
+            Sockets.write(devices.get(i), "<13>rare\n");
+            awaitSettled(i + 1);
+        }
+
+        assertThat(store.connections).hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
     void eachDeviceKeepsItsOrderInFullRequests() throws IOException {
         store.status = texts -> texts.size() > 6000 ? 503 : 200;
         for (int round = 0; round < 20; round++) {

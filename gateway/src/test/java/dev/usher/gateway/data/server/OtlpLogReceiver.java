@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
@@ -22,6 +24,8 @@ import java.util.zip.GZIPInputStream;
 /// A store for logs by OTLP/HTTP, built on the official classes. *Thread-safe.*
 final class OtlpLogReceiver implements AutoCloseable {
     final List<Stored> stored = Collections.synchronizedList(new ArrayList<>());
+
+    final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
 
     /// The path and the headers of the last request.
     volatile String lastHead = "";
@@ -40,6 +44,7 @@ final class OtlpLogReceiver implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         server.createContext("/", exchange -> {
             lastHead = exchange.getRequestURI() + " " + exchange.getRequestHeaders();
+            connections.add(exchange.getRemoteAddress());
             var body = exchange.getRequestBody();
             var records = read(
                     exchange.getRequestHeaders().containsKey("content-encoding") ? new GZIPInputStream(body) : body);

@@ -35,7 +35,8 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
     }
 
     @Override
-    public Request send(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, Consumer<Answer> done) {
+    public Request send(
+            DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done) {
         var request = new Sent(process, process.routes.of(endpoint), read(ByteBufUtil.getBytes(body)), done);
         body.release();
         request.begin();

@@ -21,31 +21,32 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One request with an export of syslog messages, as an exchange on the ordinary pools. *Confined to one event loop.*
-public final class LogRequest extends OwnRequest implements LogExporter.Request {
+public final class LogRequest extends OwnRequest {
+    private static final long WATCH_MILLIS = 10;
+
     private final EventLoop eventLoop;
-    private final Consumer<LogExporter.Answer> done;
+    private final LogRequestHandle handle;
     private final ByteBuf answer = Unpooled.buffer(0, ExportResponses.ANSWER_BYTES_MAX);
     private ByteBuf body;
     private @Nullable HttpHead answerHead;
     private boolean started;
-    private boolean connected;
     private boolean cancelled;
 
     /// Takes over `body`.
-    public LogRequest(
-            ClientConnectionContext context, EventLoop eventLoop, ByteBuf body, Consumer<LogExporter.Answer> done) {
+    public LogRequest(ClientConnectionContext context, EventLoop eventLoop, ByteBuf body, LogRequestHandle handle) {
         super(context, false, body.alloc());
         this.eventLoop = eventLoop;
         this.body = body;
-        this.done = done;
+        this.handle = handle;
     }
 
     /// @param host for a service that names none
     public void send(AuthenticatedExchange to, String host, RequestDispatcher dispatcher) {
+        handle.request = this;
         if (!to.routed().cluster().service(to.routed().service()).gzip()) {
             start(to, host + "\r\n", dispatcher);
             return;
@@ -69,12 +70,22 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
 
     @Override
     public void onDirectorConnected(boolean directorWritable) {
-        connected = true;
         var sent = takeBody();
         try {
-            sendOnce(sent);
+            if (handle.tryMarkSent()) {
+                sendOnce(sent);
+                watchOutput();
+            }
         } finally {
             sent.release();
+        }
+    }
+
+    private void watchOutput() {
+        if (handle.isInProcess() && exchange().pendingBytes() > 0) {
+            var _ = eventLoop.schedule(this::watchOutput, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+        } else {
+            handle.onLeftProcess();
         }
     }
 
@@ -118,11 +129,8 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
                         -1,
                         0,
                         null);
-        eventLoop.execute(() -> {
-            if (!cancelled) {
-                done.accept(result);
-            }
-        });
+        var failure = summary.failure();
+        handle.onEnded(result, failure != null && failure.isUnprocessed());
     }
 
     /// A login page, or a store's console at a wrong path, answers 200 and takes nothing.
@@ -151,19 +159,7 @@ public final class LogRequest extends OwnRequest implements LogExporter.Request 
                 words.isBlank() ? null : exchange().clean(words));
     }
 
-    @Override
-    public boolean wasSent() {
-        var failure = connected ? exchange().summary().failure() : null;
-        return connected && (failure == null || !failure.isUnprocessed());
-    }
-
-    @Override
-    public boolean isInProcess() {
-        return !connected || exchange().pendingBytes() > 0;
-    }
-
-    @Override
-    public void cancel() {
+    void cancel() {
         cancelled = true;
         if (started) {
             exchange().reject(RejectionCause.DIRECTOR_TIMEOUT);
