@@ -13,9 +13,8 @@ final class Episode {
     private final String id;
     private final String gateway;
     private final Incident.Kind kind;
-    private long startedEpochMillis = Long.MAX_VALUE;
-    private long endedEpochMillis;
-    private long steppedMillis;
+    private long startedSteadyMillis = Long.MAX_VALUE;
+    private long endedSteadyMillis;
     private long amount;
     private long lastStep = Long.MIN_VALUE;
     private String cause = "";
@@ -24,9 +23,7 @@ final class Episode {
     private Finding.Subject subject = Finding.Subject.GATEWAY;
 
     /// One step of the sampler, whose number is higher than that of the step before it.
-    ///
-    /// @param steppedMillis how far the wall clock has been set so far
-    record Period(long step, long startEpochMillis, long endEpochMillis, long steppedMillis) {}
+    record Period(long step, long startSteadyMillis, long endSteadyMillis) {}
 
     Episode(String id, String gateway, Incident.Kind kind) {
         this.id = id;
@@ -35,13 +32,8 @@ final class Episode {
     }
 
     void add(Period period, long more) {
-        if (lastStep != Long.MIN_VALUE) {
-            startedEpochMillis += period.steppedMillis - steppedMillis;
-            endedEpochMillis += period.steppedMillis - steppedMillis;
-        }
-        steppedMillis = period.steppedMillis;
-        startedEpochMillis = Math.min(startedEpochMillis, period.startEpochMillis);
-        endedEpochMillis = Math.max(endedEpochMillis, period.endEpochMillis);
+        startedSteadyMillis = Math.min(startedSteadyMillis, period.startSteadyMillis);
+        endedSteadyMillis = Math.max(endedSteadyMillis, period.endSteadyMillis);
         lastStep = period.step;
         amount += more;
     }
@@ -79,8 +71,8 @@ final class Episode {
                 id,
                 gateway,
                 kind,
-                startedEpochMillis,
-                endedEpochMillis,
+                startedSteadyMillis,
+                endedSteadyMillis,
                 listener.name().value(),
                 (hasCause() ? subject.clusters() : listener.clusters())
                         .stream().map(ClusterName::value).toList(),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// One episode in which a gateway process did not deliver traffic as usual. Its JSON is also its stored form, and has
 /// finished text, so that a gateway can show the causes of a later version. *Immutable.*
 ///
-/// @param endedEpochMillis when it last occurred; it is never earlier in a later state of the same incident
+/// @param endedEpochMillis when it last occurred
 /// @param listener null for an unclean end unless exactly one listener had messages in memory
 /// @param director the last one that was at fault
 /// @param quote its words, which are untrusted text
@@ -60,7 +60,12 @@ public record Incident(
     }
 
     public boolean isOngoing(long nowEpochMillis) {
-        return kind != Kind.UNCLEAN_END && nowEpochMillis - endedEpochMillis < ONGOING_MILLIS;
+        return kind != Kind.UNCLEAN_END && Math.abs(nowEpochMillis - endedEpochMillis) < ONGOING_MILLIS;
+    }
+
+    /// False if a clock that was ahead has dated it.
+    boolean hasKnownAge(long nowEpochMillis) {
+        return endedEpochMillis - nowEpochMillis < ONGOING_MILLIS;
     }
 
     /// The later of two states of one incident.
@@ -73,18 +78,26 @@ public record Incident(
     }
 
     Incident withCause(String other) {
+        return copy(other, 0);
+    }
+
+    Incident movedBy(long millis) {
+        return copy(cause, millis);
+    }
+
+    private Incident copy(String newCause, long laterMillis) {
         return new Incident(
                 id,
                 gateway,
                 kind,
-                startedEpochMillis,
-                endedEpochMillis,
+                startedEpochMillis + laterMillis,
+                endedEpochMillis + laterMillis,
                 listener,
                 clusters,
                 director,
                 quote,
                 code,
-                other,
+                newCause,
                 effect,
                 amount,
                 unit,

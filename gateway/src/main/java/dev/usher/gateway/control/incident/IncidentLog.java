@@ -35,6 +35,11 @@ public final class IncidentLog {
     private final IncidentWriter writer;
     private final Executor executor;
     private final Ticker ticker;
+    private final SteadyClock clock;
+
+    /// Those of this process with steady times, so that they keep their age when the clock is set.
+    private final IncidentSet own;
+
     private CompletableFuture<?> round = CompletableFuture.completedFuture(true);
     private volatile CompletableFuture<?> firstRound = round;
     private @Nullable Incident ifKilled;
@@ -67,11 +72,13 @@ public final class IncidentLog {
         this.writer = new IncidentWriter(self, this.store, folder, ticker);
         this.executor = executor;
         this.ticker = ticker;
+        this.clock = new SteadyClock(ticker);
+        this.own = new IncidentSet(ticker);
     }
 
     /// Call it once, before [#start].
     public void observe(GatewayOverview overview) {
-        var tracker = new IncidentTracker(self, overview, new SteadyClock(ticker));
+        var tracker = new IncidentTracker(self, overview, clock);
         onStep(List.of(), tracker.ifKilled());
         overview.afterEachStep(() -> {
             var grown = tracker.onStep();
@@ -90,11 +97,17 @@ public final class IncidentLog {
     }
 
     private synchronized void onStep(List<Incident> grown, Incident next) {
-        writer.add(grown);
+        own.addAll(grown);
+        writer.add(byWallClock(grown));
         ifKilled = next;
         if (writing && isRoundDue(next.amount()) && round.isDone()) {
             startRound(next);
         }
+    }
+
+    private List<Incident> byWallClock(List<Incident> steady) {
+        long steppedMillis = clock.steppedMillis();
+        return steady.stream().map(each -> each.movedBy(steppedMillis)).toList();
     }
 
     /// @param inMemory how many messages the end of the process would lose
@@ -136,6 +149,7 @@ public final class IncidentLog {
         var all = new IncidentSet(ticker);
         all.addAll(Stream.concat(writer.known().stream(), stored.orElse(List.of()).stream())
                 .toList());
+        byWallClock(own.list()).forEach(all::replace);
         var incidents = all.list().stream().sorted(Incident.LATEST_FIRST).toList();
         long since =
                 incidents.stream().mapToLong(Incident::startedEpochMillis).reduce(writer.sinceEpochMillis(), Math::min);

@@ -30,6 +30,11 @@ final class IncidentSet {
         return surplus;
     }
 
+    /// Does nothing unless it has a state of the incident.
+    synchronized void replace(Incident incident) {
+        byId.replace(incident.id(), incident);
+    }
+
     /// A later state of the incident stays.
     synchronized void remove(Incident incident) {
         byId.remove(incident.id(), incident);

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.incident;
 
 import dev.usher.gateway.core.verdict.FigureFormat;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,16 +56,18 @@ public record IncidentSummary(long nowEpochMillis, boolean withSenders) {
     }
 
     private String describe(Incident incident) {
-        var ago = FigureFormat.time(Math.max(0, nowEpochMillis - incident.endedEpochMillis()) / 1000) + " ago";
+        var when = incident.hasKnownAge(nowEpochMillis)
+                ? FigureFormat.time(Math.max(0, nowEpochMillis - incident.endedEpochMillis()) / 1000) + " ago"
+                : Instant.ofEpochSecond(incident.endedEpochMillis() / 1000).toString();
         if (incident.kind() == Incident.Kind.UNCLEAN_END) {
             return "unclean end of %s %s: it %s (%s)"
-                    .formatted(incident.gateway(), ago, incident.effect(), incident.cause());
+                    .formatted(incident.gateway(), when, incident.effect(), incident.cause());
         }
         return "%s%s until %s (%s)"
                 .formatted(
                         incident.effect(),
                         whose(incident),
-                        incident.isOngoing(nowEpochMillis) ? "now" : ago,
+                        incident.isOngoing(nowEpochMillis) ? "now" : when,
                         incident.cause());
     }
 

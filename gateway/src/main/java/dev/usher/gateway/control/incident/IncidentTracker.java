@@ -27,16 +27,17 @@ final class IncidentTracker {
         this.clock = clock;
     }
 
-    /// Must be called once for each step. Returns the incidents that have begun or grown.
+    /// Must be called once for each step. Returns the incidents that have begun or grown, with steady times.
     List<Incident> onStep() {
         if (overview.isAtRest()) {
             listeners.values().forEach(ListenerEpisodes::skipStep);
             return List.of();
         }
+        long steadyMillis = clock.millis();
         var figures = overview.listeners();
         listeners.keySet().retainAll(figures.stream().map(ListenerFigures::name).collect(Collectors.toSet()));
         return figures.stream()
-                .flatMap(each -> episodesOf(each).onStep(each).stream())
+                .flatMap(each -> episodesOf(each).onStep(each, steadyMillis).stream())
                 .toList();
     }
 
@@ -81,7 +82,7 @@ final class IncidentTracker {
     }
 
     private ListenerEpisodes episodesOf(ListenerFigures listener) {
-        return listeners.computeIfAbsent(listener.name(), _ -> new ListenerEpisodes(overview, clock, this::newEpisode));
+        return listeners.computeIfAbsent(listener.name(), _ -> new ListenerEpisodes(overview, this::newEpisode));
     }
 
     private Episode newEpisode(Incident.Kind kind) {

@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.incident;
 
-import dev.usher.foundation.time.SteadyClock;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 /// *Not thread-safe.*
 final class ListenerEpisodes {
     private final GatewayOverview overview;
-    private final SteadyClock clock;
     private final Function<Incident.Kind, Episode> newEpisode;
 
     /// By trouble, by the clusters on their fallback, or by the kind for the spool. The figures bound their number.
@@ -28,11 +26,11 @@ final class ListenerEpisodes {
 
     private final SpoolGrowth spoolGrowth = new SpoolGrowth();
     private long step;
+    private long stepEndMillis;
     private Map<String, Double> shares = Map.of();
 
-    ListenerEpisodes(GatewayOverview overview, SteadyClock clock, Function<Incident.Kind, Episode> newEpisode) {
+    ListenerEpisodes(GatewayOverview overview, Function<Incident.Kind, Episode> newEpisode) {
         this.overview = overview;
-        this.clock = clock;
         this.newEpisode = newEpisode;
     }
 
@@ -41,7 +39,8 @@ final class ListenerEpisodes {
     }
 
     /// Returns the incidents that have grown with the last step of `listener`.
-    List<Incident> onStep(ListenerFigures listener) {
+    List<Incident> onStep(ListenerFigures listener, long steadyMillis) {
+        stepEndMillis = steadyMillis;
         step++;
         open.values().removeIf(each -> each.lastStep() <= step - ListenerFigures.STEPS);
         var last = listener.steps().getLast();
@@ -155,12 +154,10 @@ final class ListenerEpisodes {
 
     /// @param age 0 for the last step
     private Episode.Period period(ListenerFigures listener, int age) {
-        long now = overview.measuredEpochMillis();
         return new Episode.Period(
                 step - age,
-                now - millisOf(listener.last(age + 1)),
-                now - millisOf(listener.last(age)),
-                clock.steppedMillis());
+                stepEndMillis - millisOf(listener.last(age + 1)),
+                stepEndMillis - millisOf(listener.last(age)));
     }
 
     private static long millisOf(List<ListenerFigures.Step> steps) {

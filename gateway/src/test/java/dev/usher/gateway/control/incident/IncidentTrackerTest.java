@@ -165,6 +165,42 @@ class IncidentTrackerTest {
                 .containsExactly(start + Duration.ofHours(hours).toMillis(), time.epochMillis());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void anIncidentKeepsItsLengthWhenTheClockIsSetWhileAStepEnds(int hours) {
+        process.loses(2);
+        var observer = process.overview.observer;
+        process.overview.observer = () -> {
+            time.stepWallClock(Duration.ofHours(hours));
+            observer.run();
+        };
+
+        process.loses(1);
+
+        var incident = process.incidents().getFirst();
+        assertThat(incident.endedEpochMillis() - incident.startedEpochMillis()).isEqualTo(6000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void anIncidentThatIsOverKeepsItsAgeWhenTheClockIsSet(int hours) {
+        process.loses(1);
+        process.delivers(60);
+
+        time.stepWallClock(Duration.ofHours(hours));
+
+        assertThat(new IncidentSummary(time.epochMillis(), false).of(process.incidents()))
+                .contains("until 2 min ago");
+    }
+
+    @Test
+    void anIncidentThatAnotherProcessDatedInTheFutureIsOverAndHasNoAge() {
+        var incident = ObservedProcess.loss("b-1", 3_600_000, 1);
+
+        assertThat(incident.isOngoing(0)).isFalse();
+        assertThat(new IncidentSummary(0, false).of(List.of(incident))).contains("until 1970-01-01T01:00:00Z");
+    }
+
     private static SenderRate sender(String address, double rate) {
         return new SenderRate(
                 SenderRate.By.ADDRESS,
