@@ -38,6 +38,11 @@ public interface CountedRequest {
 
     boolean isUploadCut();
 
+    boolean hasAuthorization();
+
+    /// Whether it is an upload that its sender may repeat with the credentials that the Director has asked for.
+    boolean isChallenged();
+
     @Nullable
     RejectionCause cause();
 

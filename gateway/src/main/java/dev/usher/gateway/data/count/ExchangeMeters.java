@@ -64,9 +64,8 @@ public final class ExchangeMeters {
         return adders;
     }
 
-    void add(CountedRequest request, ExchangeOutcome.Fate fate) {
+    void add(CountedRequest request) {
         finished(request.status(), request.totalNanos(), request.bytesIn(), request.bytesOut());
-        Objects.requireNonNull(fates.get(fate)).increment();
         var grpcStatus = request.grpcStatus();
         if (grpcStatus != null) {
             grpcFinished(grpcStatus);

@@ -39,10 +39,25 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
         tallies.of(meters.counts).onFirstRequest();
     }
 
-    public void onEnded(CountedRequest request) {
+    /// @param challenges those of its connection
+    public void onEnded(CountedRequest request, OpenChallenges challenges) {
+        var exchanges = metersOf(request);
+        exchanges.add(request);
+        if (!challenges.tryHold(request, this)) {
+            countFate(request, exchanges);
+        }
+    }
+
+    ExchangeMeters metersOf(CountedRequest request) {
         var routed = request.routed();
+        return routed == null
+                ? meters.unrouted()
+                : meters.forCluster(routed.cluster().name());
+    }
+
+    void countFate(CountedRequest request, ExchangeMeters exchanges) {
         var fate = request.fate();
-        (routed == null ? meters.unrouted() : meters.forCluster(routed.cluster().name())).add(request, fate);
+        Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         onOwnRequestEnded(request);
         var cause = request.cause();
         if (cause != null) {

@@ -6,6 +6,7 @@ import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.count.OpenChallenges;
 import dev.usher.gateway.data.count.RequestCounter;
 import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.CloseDetails;
@@ -16,10 +17,19 @@ import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;
 
 /// Counts and logs the requests of one connection. *Confined to one event loop.*
 record HttpExchangeRecorder(
-        AdmittedConnection connection, Authoriser authoriser, EventLoopState state, boolean accessLogEnabled)
+        AdmittedConnection connection,
+        Authoriser authoriser,
+        EventLoopState state,
+        boolean accessLogEnabled,
+        OpenChallenges challenges)
         implements ExchangeRecorder {
 
     private static final System.Logger LOG = System.getLogger(HttpExchangeRecorder.class.getName());
+
+    HttpExchangeRecorder(
+            AdmittedConnection connection, Authoriser authoriser, EventLoopState state, boolean accessLogEnabled) {
+        this(connection, authoriser, state, accessLogEnabled, new OpenChallenges());
+    }
 
     @Override
     public boolean recordsRequests() {
@@ -43,7 +53,7 @@ record HttpExchangeRecorder(
 
     @Override
     public void onEnded(ExchangeSummary summary) {
-        counter().onEnded(summary);
+        counter().onEnded(summary, challenges);
         var routed = summary.routed();
         if (summary.cause() == RejectionCause.LOOP_DETECTED && routed != null) {
             warnOfLoop(routed.target().first());
@@ -133,6 +143,7 @@ record HttpExchangeRecorder(
 
     @Override
     public void onDisconnected() {
+        challenges.close(counter());
         connection.listener().meters.connectionClosed();
     }
 }

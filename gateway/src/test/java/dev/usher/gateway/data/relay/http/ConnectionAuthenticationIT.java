@@ -8,6 +8,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directors that authenticate a connection, and take its later requests for those of the same machine.
@@ -136,6 +138,57 @@ class ConnectionAuthenticationIT {
             assertThat(stranger.post("/", "event").body()).isEqualTo(NOBODY);
             assertThat(client.request(3, "POST", "/", true).response(3).body()).isEqualTo("NTLM x");
         }
+    }
+
+    /// Each request is its credential or `-`, a colon, and its body.
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            -:x;NTLM hello:;NTLM right:x,                        0, 0
+            -:x;NTLM hello:x;NTLM right:x,                       0, 0
+            -:x;Negotiate right:;-:x,                            0, 0
+            -:x;Basic right:x,                                   0, 0
+            -:x;Basic wrong:x,                                   1, 1
+            -:x;-:x;-:x,                                         2, 3
+            -:x;Negotiate wrong:;-:x,                            1, 2
+            NTLM wrong:x;NTLM wrong:x;NTLM wrong:x;NTLM wrong:x, 3, 4
+            """)
+    void aChallengeIsALossOnlyIfItStaysUnanswered(String requests, int lostWhileOpen, int lost) throws IOException {
+        var director = StubDirector.scripted("a", stub -> {
+            boolean known = false;
+            for (var request = stub.request(); request != null; request = stub.request()) {
+                known |= request.field("authorization").endsWith("right");
+                stub.send("HTTP/1.1 %s\r\nContent-Length: 0\r\n\r\n"
+                        .formatted(known ? "200 OK" : "401 Unauthorized\r\nWWW-Authenticate: NTLM"));
+            }
+        });
+        try (var gateway = options(director).start()) {
+            try (var client = RawClient.connect(gateway.port())) {
+                var all = requests.split(";", -1);
+                for (var request : all) {
+                    var parts = request.split(":", -1);
+                    var field = parts[0].equals("-") ? "" : "Authorization: " + parts[0] + "\r\n";
+                    client.send("POST / HTTP/1.1\r\nHost: a\r\n%sContent-Length: %d\r\n\r\n%s"
+                                    .formatted(field, parts[1].length(), parts[1]))
+                            .reply();
+                }
+                gateway.logEntry(all.length - 1);
+
+                assertThat(count(gateway, "lost")).isEqualTo(lostWhileOpen);
+            }
+            await(
+                    "the connection is closed",
+                    () -> gateway.metrics().contains("usher_listener_connections{listener=\"agents\"} 0.0"));
+            assertThat(count(gateway, "lost")).isEqualTo(lost);
+            assertThat(count(gateway, "refused")).isZero();
+        }
+    }
+
+    private static double count(TestGateway gateway, String outcome) {
+        return gateway.metrics()
+                .lines()
+                .filter(line -> line.startsWith("usher_request_outcomes_total") && line.contains(outcome))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
     }
 
     /// Only clients of the same event loop could share a connection.

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.relay.http.exchange;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+
 /// Decides which exchanges go on after their client's connection has ended: whole uploads, until they are answered.
 /// Their [ClientStream] discards the response. *Stateless.*
-
 public final class DepartedUploads {
     /// A response that lasts longer may be a stream, which only its client would end.
     private static final long RESPONSE_NANOS_MAX = Duration.ofSeconds(1).toNanos();

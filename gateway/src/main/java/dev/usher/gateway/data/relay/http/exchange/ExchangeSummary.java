@@ -42,6 +42,7 @@ public final class ExchangeSummary implements CountedRequest {
     private final boolean grpc;
     private final boolean announcedBody;
     private final boolean announcesData;
+    private final boolean hasAuthorization;
 
     private @Nullable String requestId;
     private ContentFields content = ContentFields.UNKNOWN;
@@ -102,6 +103,8 @@ public final class ExchangeSummary implements CountedRequest {
     /// Whether the sender left before the end of its request, which the Director was reading.
     boolean uploadCut;
 
+    boolean challenged;
+
     private @Nullable String quote;
     private @Nullable SpanCounts spans;
     private int retries;
@@ -122,6 +125,7 @@ public final class ExchangeSummary implements CountedRequest {
         this.grpc = request.isGrpc;
         this.announcedBody = request.contentLength > 0;
         this.announcesData = announcedBody || request.chunked || request.isGrpc || request.hasWebSocketUpgrade;
+        this.hasAuthorization = request.hasAuthorization();
     }
 
     private static String protocol(HttpHead request, boolean usesTls) {
@@ -185,6 +189,16 @@ public final class ExchangeSummary implements CountedRequest {
     @Override
     public boolean isUploadCut() {
         return uploadCut && status == 0;
+    }
+
+    @Override
+    public boolean hasAuthorization() {
+        return hasAuthorization;
+    }
+
+    @Override
+    public boolean isChallenged() {
+        return challenged && cause == null;
     }
 
     public boolean isGrpc() {

@@ -234,6 +234,7 @@ public final class HttpExchange extends RelayedExchange {
         }
         if (summary.outcome() != ExchangeOutcome.ACCEPTED) {
             summary.namesTimeToWait = response.hasField("retry-after");
+            summary.challenged = response.challenges(request.head());
             sample = tryQuote() ? new AnswerSample(response, client) : null;
             if (request.head().directorHost == null) {
                 stages().dispatcher().onRefusalOfSendersHost(this, response.status);

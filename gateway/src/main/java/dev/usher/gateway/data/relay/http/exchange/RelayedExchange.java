@@ -441,7 +441,7 @@ public abstract class RelayedExchange {
         request.release();
         if (slot != null) {
             slot.release(
-                    directorFailed || summary.cause == null && summary.hasFailed(),
+                    directorFailed || summary.cause == null && !summary.challenged && summary.hasFailed(),
                     directorFailed || summary.directorAtFault);
         }
     }

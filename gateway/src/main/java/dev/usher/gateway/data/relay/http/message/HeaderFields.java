@@ -5,6 +5,7 @@ import dev.usher.gateway.core.net.UrlPathNormaliser;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Locale;
 
 /// The bytes of an [HttpHead], and where its header fields are in them. It is a superclass so that parser and writers
 /// reach the positions without another reference. *Confined to one event loop.*
@@ -103,6 +104,22 @@ public abstract sealed class HeaderFields permits HttpHead {
             }
         }
         return found;
+    }
+
+    /// Whether a response asks its client to authenticate the connection.
+    boolean offersConnectionScheme() {
+        for (int i = indexOf("www-authenticate", 0); i >= 0; i = indexOf("www-authenticate", i + 1)) {
+            for (var offer : value(i).toLowerCase(Locale.ROOT).split(",", -1)) {
+                if (Arrays.stream(CONNECTION_SCHEMES).anyMatch(offer.strip()::startsWith)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    public boolean hasAuthorization() {
+        return knownFields.contains(KnownHeader.AUTHORIZATION);
     }
 
     /// Whether the Director gets a credential that it may apply to later requests on the same connection.

@@ -331,6 +331,14 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
                 && !(isGrpc && HttpCharacters.startsWith(bytes, pathStart, pathEnd, "/grpc.health."));
     }
 
+    /// Whether this response asks for the first credential of a connection, or for the next one of a handshake.
+    public boolean challenges(HttpHead request) {
+        return status == 401
+                && request.isUpload()
+                && offersConnectionScheme()
+                && (!request.hasAuthorization() || request.authenticatesConnection());
+    }
+
     /// Keeps the request's own id if it is valid; else generates one.
     public void ensureRequestId(RandomGenerator random) {
         int idBytes = requestIdEnd - requestIdStart;

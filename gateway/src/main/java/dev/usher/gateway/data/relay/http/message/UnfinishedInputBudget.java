@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.relay.http.message;
 
 import java.util.concurrent.atomic.AtomicLong;
+
 /// Limits the memory that the connections of the gateway hold for TLS handshakes and request heads that are not
 /// complete. Anybody can send those, so they must be refused long before memory is scarce for all. *Thread-safe,*
 /// though each share is confined to its event loop.
-
 public final class UnfinishedInputBudget {
     public static final String EXHAUSTED = "too many large handshakes or request heads are unfinished";
 

@@ -1,0 +1,50 @@
+package dev.usher.gateway.data.count;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The uploads of one client connection for which a Director has offered NTLM or the like. If the client
+/// authenticates and sends the upload again, only that request has a fate. They are lost if it goes on without
+/// credentials, or closes. *Confined to one event loop.*
+public final class OpenChallenges {
+    /// A handshake that takes more rounds is failing.
+    private static final int ROUNDS_MAX = 3;
+
+    private final List<CountedRequest> uploads = new ArrayList<>();
+
+    /// Whether credentials have come since the last challenge, possibly in a request without a body.
+    private boolean answered;
+
+    private boolean closed;
+
+    /// Must see every request that ends. Returns whether its fate is still open.
+    boolean tryHold(CountedRequest request, RequestCounter counter) {
+        if (request.isChallenged() && !closed) {
+            if (!request.hasAuthorization() || uploads.size() == ROUNDS_MAX) {
+                countAsLost(counter);
+            }
+            answered = false;
+            uploads.add(request);
+            return true;
+        }
+        answered |= request.hasAuthorization();
+        if (!uploads.isEmpty() && request.announcesData()) {
+            if (answered) {
+                uploads.clear();
+            } else {
+                countAsLost(counter);
+            }
+        }
+        return false;
+    }
+
+    public void close(RequestCounter counter) {
+        closed = true;
+        countAsLost(counter);
+    }
+
+    private void countAsLost(RequestCounter counter) {
+        uploads.forEach(upload -> counter.countFate(upload, counter.metersOf(upload)));
+        uploads.clear();
+    }
+}
