@@ -6,7 +6,7 @@ import dev.usher.gateway.data.director.CloseJudge.Connection;
 import dev.usher.gateway.data.director.CloseJudge.Manner;
 import dev.usher.gateway.data.director.CloseJudge.Phase;
 import dev.usher.gateway.data.director.CloseJudge.Ruling;
-import dev.usher.gateway.data.director.CloseJudge.Standing;
+import dev.usher.gateway.data.director.CloseJudge.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// All rules about the closes of one endpoint. It takes events and returns actions, which [EmptyConnections] carries
 /// out. *Guarded by its owner.*
 ///
-/// It compares connections that carry messages with two kinds of empty ones. A *witness* stays open, and shows that the
-/// collector is still there. Two witnesses overlap, so an idle timeout ends one at a time and a failure ends both. A
+/// It compares connections that carry messages with two kinds of empty ones. A *monitor* stays open, and shows that the
+/// collector is still there. Two monitors overlap, so an idle timeout ends one at a time and a failure ends both. A
 /// *question* is ended at once by the gateway, and shows that the endpoint works, and how it normally closes.
 final class CloseMachine {
 
@@ -27,7 +27,7 @@ final class CloseMachine {
     private static final long FOR_EVER = 1L << 60;
 
     /// The oldest first; at most two.
-    private final List<EmptyConnection> witnesses = new ArrayList<>();
+    private final List<EmptyConnection> monitors = new ArrayList<>();
 
     private final List<CloseAction> actions = new ArrayList<>();
 
@@ -45,7 +45,7 @@ final class CloseMachine {
     private long tickNanos;
 
     private long seenNanos;
-    private long nextWitnessNanos;
+    private long nextMonitorNanos;
 
     /// A question is due until one that was opened at `wantedNanos` or later has been answered.
     private long wantedNanos;
@@ -56,15 +56,15 @@ final class CloseMachine {
 
     private enum Concurrency {
         UNKNOWN,
-        /// A question before the first witness was answered.
+        /// A question before the first monitor was answered.
         ALIVE,
-        /// The question after that witness was not answered, so the gateway has ended the witness.
+        /// The question after that monitor was not answered, so the gateway has ended the monitor.
         TESTING,
         SERIAL,
         CONCURRENT
     }
 
-    /// The age at which the endpoint last ended a witness.
+    /// The age at which the endpoint last ended a monitor.
     ///
     /// @param idle whether the collector is known to have outlasted that
     private record Timeout(long ageNanos, long seenNanos, boolean idle) {}
@@ -84,18 +84,18 @@ final class CloseMachine {
             case CloseEvent.Started _ -> {
                 tickNanos = now;
                 seenNanos = now;
-                nextWitnessNanos = now;
+                nextMonitorNanos = now;
             }
             case CloseEvent.Stopped _ -> {
                 var known = timeout;
                 breakOff(Phase.UNPROVEN, now);
                 timeout = known != null && known.idle ? known : null;
-                nextWitnessNanos = now + FOR_EVER;
+                nextMonitorNanos = now + FOR_EVER;
             }
             case CloseEvent.Tick tick -> onTick(tick, now);
             case CloseEvent.Connected(var empty) -> {
                 empty.connectedNanos = now;
-                if (!empty.isWitness) {
+                if (!empty.isMonitor) {
                     actions.add(new CloseAction.EndOutput(empty));
                 }
             }
@@ -109,11 +109,11 @@ final class CloseMachine {
         return taken;
     }
 
-    Standing standing() {
+    Status status() {
         boolean silent =
                 question != null && policy.mustClose && question.waitedNanos >= usualNanos() + CloseTimes.RETRY;
-        long lately = tickNanos - CloseTimes.WITNESS_MAX;
-        return new Standing(
+        long lately = tickNanos - CloseTimes.MONITOR_MAX;
+        return new Status(
                 phase,
                 manner(),
                 silent,
@@ -173,8 +173,8 @@ final class CloseMachine {
         if (concurrency == Concurrency.SERIAL) {
             return Ruling.CONFIRMED;
         }
-        if (lacksWitness(connection)) {
-            // Messages that crash a collector behind a proxy end the witnesses too.
+        if (lacksMonitor(connection)) {
+            // Messages that crash a collector behind a proxy end the monitors too.
             return phase == Phase.PROVEN ? Ruling.DOUBTED : Ruling.BROKEN;
         }
         boolean late = isSmall(connection) && close.delayNanos() >= usualNanos() + times().outlive();
@@ -184,7 +184,7 @@ final class CloseMachine {
         }
         if (followsSilence(asked)
                 || isAmongRejections(connection, asked)
-                || late && endedLikeWitness(connection, close)) {
+                || late && endedLikeMonitor(connection, close)) {
             return Ruling.DOUBTED;
         }
         if (phase != Phase.PROVEN
@@ -216,7 +216,7 @@ final class CloseMachine {
     }
 
     /// syslog-ng that is stopped, and HAProxy or nginx whose collector is gone, close in order with unread messages.
-    private boolean lacksWitness(Connection connection) {
+    private boolean lacksMonitor(Connection connection) {
         return signs.since(Sign.GAP, connection.openedNanos() + 1);
     }
 
@@ -239,7 +239,7 @@ final class CloseMachine {
     }
 
     /// HAProxy whose collector's machine is gone keeps its old connections, and gives up all new ones at the same age.
-    private boolean endedLikeWitness(Connection connection, Close close) {
+    private boolean endedLikeMonitor(Connection connection, Close close) {
         return timeout != null
                 && Math.abs(close.nanos() - connection.openedNanos() - timeout.ageNanos) < times().outlive();
     }
@@ -255,7 +255,7 @@ final class CloseMachine {
             signs.put(Sign.LAG, now);
             want(later(asked, now - times().proof()));
             if (isSmall(connection) && !signs.since(Sign.RENEWAL, connection.openedNanos() - CloseTimes.GIVE_UP_MAX)) {
-                renewWitness(now);
+                renewMonitor(now);
             }
         } else if (now - later(answeredNanos, connection.connectedNanos()) >= times().proof()
                 && connection.mustClose()) {
@@ -274,10 +274,10 @@ final class CloseMachine {
                 && seenNanos - connection.connectedNanos() >= seen.ageNanos + times().outlive();
     }
 
-    private void renewWitness(long now) {
+    private void renewMonitor(long now) {
         if (phase == Phase.PROVEN && hasSuccessor(now)) {
-            actions.add(new CloseAction.Close(witnesses.removeFirst()));
-            nextWitnessNanos = now;
+            actions.add(new CloseAction.Close(monitors.removeFirst()));
+            nextMonitorNanos = now;
             signs.put(Sign.RENEWAL, now);
         }
     }
@@ -296,8 +296,8 @@ final class CloseMachine {
             if (seenNanos - timeout.seenNanos >= CloseTimes.RETRY) {
                 failAfter(timeout.ageNanos, now);
             }
-        } else if (!witnesses.isEmpty()) {
-            watch(witnesses.getFirst(), step, now);
+        } else if (!monitors.isEmpty()) {
+            watch(monitors.getFirst(), step, now);
         }
     }
 
@@ -313,15 +313,15 @@ final class CloseMachine {
                 && age > Math.max(timeout.ageNanos + CloseTimes.RETRY, CloseTimes.PROOF)) {
             timeout = null;
         }
-        if (age >= CloseTimes.WITNESS_MAX && question == null && hasSuccessor(now - times().proof())) {
-            actions.add(new CloseAction.Close(witnesses.removeFirst()));
+        if (age >= CloseTimes.MONITOR_MAX && question == null && hasSuccessor(now - times().proof())) {
+            actions.add(new CloseAction.Close(monitors.removeFirst()));
         }
     }
 
     /// HAProxy and nginx without a collector give up their older connections first, however long they retry. HAProxy
-    /// also answers questions by itself, so the witness must outlast its retries.
-    private boolean isProof(EmptyConnection witness, long ageNanos) {
-        return witness.connectedNanos != null && witness.waitedNanos > times().outlive() && ageNanos >= times().proof();
+    /// also answers questions by itself, so the monitor must outlast its retries.
+    private boolean isProof(EmptyConnection monitor, long ageNanos) {
+        return monitor.connectedNanos != null && monitor.waitedNanos > times().outlive() && ageNanos >= times().proof();
     }
 
     private void awaitAnswer(EmptyConnection open, boolean hasAlternative, long now) {
@@ -331,7 +331,7 @@ final class CloseMachine {
         if (mayBeSerial(open)) {
             concurrency = Concurrency.TESTING;
             open.waitedNanos = 0;
-            witnesses.forEach(each -> actions.add(new CloseAction.EndOutput(each)));
+            monitors.forEach(each -> actions.add(new CloseAction.EndOutput(each)));
         } else if (concurrency == Concurrency.TESTING && open.waitedNanos >= times().outlive()) {
             breakOff(phase, now);
         } else if (open.waitedNanos >= times().silence() && !policy.mustClose) {
@@ -341,7 +341,7 @@ final class CloseMachine {
             actions.add(new CloseAction.Close(open));
         } else if (open.waitedNanos >= times().silence()) {
             signs.put(Sign.SILENCE, now);
-            if (hasAlternative || open.waitedNanos >= times().patience()) {
+            if (hasAlternative || open.waitedNanos >= times().longSilence()) {
                 fail(
                         "it hangs, or never closes a connection (expected: a collector that reads to the end and closes;"
                                 + " if it never closes, set resend: off)",
@@ -350,7 +350,7 @@ final class CloseMachine {
         }
     }
 
-    /// `nc -lk` answers the question before the witness, and the one after it only when the witness has ended.
+    /// `nc -lk` answers the question before the monitor, and the one after it only when the monitor has ended.
     private boolean mayBeSerial(EmptyConnection open) {
         return concurrency == Concurrency.ALIVE && open.waitedNanos >= 2 * CloseTimes.RETRY;
     }
@@ -358,14 +358,14 @@ final class CloseMachine {
     private void onEnded(EmptyConnection ended, boolean reset, long now) {
         actions.add(new CloseAction.Close(ended));
         if (concurrency == Concurrency.TESTING) {
-            witnesses.remove(ended);
+            monitors.remove(ended);
             question = ended.equals(question) ? null : question;
-            if (witnesses.isEmpty() && question == null) {
+            if (monitors.isEmpty() && question == null) {
                 concurrency = Concurrency.SERIAL;
                 phase = Phase.PROVEN;
             }
-        } else if (ended.isWitness) {
-            onWitnessEnded(ended, now);
+        } else if (ended.isMonitor) {
+            onMonitorEnded(ended, now);
         } else if (ended.equals(question)) {
             // If the question was refused, no proxy is there that accepts for a collector.
             question = null;
@@ -383,18 +383,18 @@ final class CloseMachine {
         }
     }
 
-    private void onWitnessEnded(EmptyConnection ended, long now) {
+    private void onMonitorEnded(EmptyConnection ended, long now) {
         long age = now - ended.openedNanos;
-        boolean first = witnesses.indexOf(ended) == 0;
+        boolean first = monitors.indexOf(ended) == 0;
         boolean timedOut = phase == Phase.PROVEN && age >= times().proof() && (!first || hasSuccessor(now));
-        witnesses.remove(ended);
+        monitors.remove(ended);
         if (timedOut) {
             timeout = new Timeout(age, now, true);
         } else if (!first) {
-            // syslog-ng at its limit rejects a new witness, and keeps the old one.
-            nextWitnessNanos = now + times().stagger();
+            // syslog-ng at its limit rejects a new monitor, and keeps the old one.
+            nextMonitorNanos = now + times().stagger();
         } else if (ended.connectedNanos == null) {
-            nextWitnessNanos = now + FOR_EVER;
+            nextMonitorNanos = now + FOR_EVER;
             actions.add(new CloseAction.Stop());
         } else if (phase == Phase.PROVEN) {
             breakOff(Phase.RECOVERING, now);
@@ -408,9 +408,9 @@ final class CloseMachine {
         }
     }
 
-    /// Alloy, HAProxy and Vector end connections by their age. A witness that has overlapped the first then goes on.
+    /// Alloy, HAProxy and Vector end connections by their age. A monitor that has overlapped the first then goes on.
     private boolean hasSuccessor(long now) {
-        var connected = witnesses.size() < 2 ? null : witnesses.getLast().connectedNanos;
+        var connected = monitors.size() < 2 ? null : monitors.getLast().connectedNanos;
         return connected != null && now - connected >= times().outlive();
     }
 
@@ -419,21 +419,21 @@ final class CloseMachine {
             return;
         }
         boolean known = concurrency == Concurrency.CONCURRENT;
-        if (witnesses.size() < (known ? 2 : 1) && now - nextWitnessNanos >= 0) {
+        if (monitors.size() < (known ? 2 : 1) && now - nextMonitorNanos >= 0) {
             if (!known) {
                 open(false, now);
                 want(now);
             }
-            witnesses.add(open(true, now));
-            nextWitnessNanos = now + times().stagger();
+            monitors.add(open(true, now));
+            nextMonitorNanos = now + times().stagger();
         }
-        if (question == null && !witnesses.isEmpty() && wantedNanos - answeredNanos > 0) {
+        if (question == null && !monitors.isEmpty() && wantedNanos - answeredNanos > 0) {
             question = open(false, now);
         }
     }
 
-    private EmptyConnection open(boolean witness, long now) {
-        var empty = new EmptyConnection(now, witness);
+    private EmptyConnection open(boolean monitor, long now) {
+        var empty = new EmptyConnection(now, monitor);
         actions.add(new CloseAction.Open(empty));
         return empty;
     }
@@ -452,20 +452,20 @@ final class CloseMachine {
 
     private void fail(String detail, long now) {
         breakOff(Phase.FAILING, now);
-        nextWitnessNanos = now + CloseTimes.RETRY;
+        nextMonitorNanos = now + CloseTimes.RETRY;
         actions.add(new CloseAction.Eject("cannot hold a connection: " + detail));
     }
 
     /// Forgets the collector, but not a short idle timeout, without which a restarted collector would stay ejected.
     private void breakOff(Phase next, long now) {
         actions.add(new CloseAction.CloseAll());
-        witnesses.clear();
+        monitors.clear();
         question = null;
         usual = null;
         timeout = timeout != null && timeout.idle && timeout.ageNanos < CloseTimes.PROOF ? timeout : null;
         concurrency = Concurrency.UNKNOWN;
         phase = next;
-        nextWitnessNanos = now;
+        nextMonitorNanos = now;
         signs.put(Sign.GAP, now);
         signs.remove(Sign.CROWD);
     }

@@ -9,7 +9,7 @@ final class CloseSigns {
     private final Map<Sign, Long> lastNanos = new EnumMap<>(Sign.class);
 
     enum Sign {
-        /// No witness was left.
+        /// No monitor was left.
         GAP,
         /// A question had waited longer than usual.
         DELAY,
@@ -17,13 +17,13 @@ final class CloseSigns {
         SILENCE,
         /// The endpoint closed a new connection unasked.
         REJECTION,
-        /// It did so before the first message, and kept the witnesses.
+        /// It did so before the first message, and kept the monitors.
         CROWD,
         /// A connection with messages waited for its close longer than usual.
         LAG,
         /// The endpoint closed a young connection late. A prompt confirmation clears this.
         GIVING_UP,
-        /// A witness was replaced, to see at which age the endpoint ends new connections.
+        /// A monitor was replaced, to see at which age the endpoint ends new connections.
         RENEWAL
     }
 

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 /// All times by which closes are judged, in nanoseconds. *Immutable.*
 ///
 /// @param outlive an endpoint that fails ends all connections within this time, and rejects a message within it
-/// @param proof how old a witness must get. HAProxy without its collector keeps a connection for 3 s.
-/// @param stagger between the openings of two witnesses
+/// @param proof how old a monitor must get. HAProxy without its collector keeps a connection for 3 s.
+/// @param stagger between the openings of two monitors
 /// @param silence an endpoint that leaves a question unanswered for this long hangs
-/// @param patience the same where messages have nowhere else to go
-record CloseTimes(long outlive, long proof, long stagger, long silence, long patience) {
+/// @param longSilence the same where messages have nowhere else to go
+record CloseTimes(long outlive, long proof, long stagger, long silence, long longSilence) {
 
     static final long TICK = millis(100);
 
@@ -21,16 +21,13 @@ record CloseTimes(long outlive, long proof, long stagger, long silence, long pat
     /// Between attempts. An answer that takes this much longer than usual shows a pause.
     static final long RETRY = millis(1_000);
 
-    static final long PROOF = millis(3_500);
-
-    /// How long messages stay with a Director that neither reads nor confirms, if they can go to a spool.
-    static final long STALL_MAX = millis(9_500);
+    static final long PROOF = ConfirmationSchedule.YOUNG_NANOS;
 
     /// HAProxy tries for 20 s to reach a machine that is gone.
     static final long GIVE_UP_MAX = millis(25_000);
 
-    /// A witness is replaced at this age, before a firewall forgets it. The judge rests when it was unused as long.
-    static final long WITNESS_MAX = millis(40_000);
+    /// A monitor is replaced at this age, before a firewall forgets it. The judge rests when it was unused as long.
+    static final long MONITOR_MAX = millis(40_000);
 
     /// An endpoint that has been ejected for this long gets traffic again, and with that a new trial.
     static final long FAILING_MAX = millis(600_000);
@@ -39,8 +36,8 @@ record CloseTimes(long outlive, long proof, long stagger, long silence, long pat
 
     static CloseTimes of(SyslogSettings settings, HealthSettings health) {
         long silence = Math.max(health.silenceTimeout().toNanos(), PROOF);
-        long patience = Math.max(GIVE_UP_MAX, settings.confirmTimeout().toNanos());
-        return new CloseTimes(OUTLIVE, PROOF, 3 * OUTLIVE, silence, patience);
+        long longSilence = Math.max(GIVE_UP_MAX, settings.confirmTimeout().toNanos());
+        return new CloseTimes(OUTLIVE, PROOF, 3 * OUTLIVE, silence, longSilence);
     }
 
     /// For a collector that ends a connection after `idleNanos` without a message.
@@ -50,7 +47,7 @@ record CloseTimes(long outlive, long proof, long stagger, long silence, long pat
                 Math.min(proof, idleNanos / 2),
                 Math.min(stagger, idleNanos / 5 * 2),
                 silence,
-                patience);
+                longSilence);
     }
 
     private static long millis(long millis) {

@@ -7,6 +7,9 @@ import java.time.Duration;
 /// They are one interval apart whatever happens to its connections, so Devices that connect, burst or fail over
 /// together do not confirm together. *Immutable.*
 final class ConfirmationSchedule {
+
+    /// Up to this age, a proxy without its collector may keep a connection open.
+    static final long YOUNG_NANOS = Duration.ofMillis(3_500).toNanos();
     /// Any number of its consecutive multiples is spread evenly, modulo 1.
     private static final double GOLDEN_RATIO = 0.6180339887498949;
 
@@ -28,7 +31,7 @@ final class ConfirmationSchedule {
     /// would be sent again. So the times that meet a young connection are spread over the rest of its interval.
     boolean isDue(long ageNanos, long nowNanos) {
         long dueAge = intervalNanos - Math.floorMod(nowNanos - ageNanos - originNanos, intervalNanos);
-        long youth = Math.min(CloseTimes.PROOF, intervalNanos / 2);
+        long youth = Math.min(YOUNG_NANOS, intervalNanos / 2);
         if (dueAge < youth) {
             dueAge = youth + (long) ((double) dueAge / youth * (intervalNanos - youth));
         }

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 /// [#wake].
 final class ConnectionShare implements Transfer {
 
-    final UpstreamCallbacks callbacks;
+    final ConnectionCallbacks callbacks;
     final Executor eventLoop;
 
     /// Both are changed under the connection's monitor.
@@ -18,7 +18,7 @@ final class ConnectionShare implements Transfer {
     private final DirectorConnection connection;
     private final Runnable onChange;
 
-    ConnectionShare(DirectorConnection connection, UpstreamCallbacks callbacks, Runnable onChange) {
+    ConnectionShare(DirectorConnection connection, ConnectionCallbacks callbacks, Runnable onChange) {
         this.connection = connection;
         this.callbacks = callbacks;
         this.eventLoop = callbacks.eventLoop();
@@ -89,8 +89,8 @@ final class ConnectionShare implements Transfer {
 
     @Override
     public void endIfUnanswered(boolean urgent) {
-        var standing = endpoint().judge().standing();
-        if (standing.phase() == CloseJudge.Phase.PROVEN && (urgent || standing.manner() == CloseJudge.Manner.NEVER)) {
+        var status = endpoint().judge().status();
+        if (status.phase() == CloseJudge.Phase.PROVEN && (urgent || status.manner() == CloseJudge.Manner.NEVER)) {
             connection.endIfUnanswered();
         }
     }

@@ -37,7 +37,7 @@ final class DirectorConnection implements StreamSocket.Listener {
     volatile long unsentNanos;
     private final SyslogSettings settings;
     private final boolean shared;
-    private final UpstreamCallbacks callbacks;
+    private final ConnectionCallbacks callbacks;
     private final Runnable onEnded;
     private final Runnable wake;
     private final StreamSocket socket;
@@ -87,7 +87,7 @@ final class DirectorConnection implements StreamSocket.Listener {
             EndpointHealth endpoint,
             SyslogSettings settings,
             boolean shared,
-            UpstreamCallbacks callbacks,
+            ConnectionCallbacks callbacks,
             Runnable onEnded) {
         this.endpoint = endpoint;
         this.settings = settings;
@@ -102,13 +102,13 @@ final class DirectorConnection implements StreamSocket.Listener {
         this.socket = callbacks.newSocket(endpoint, this);
     }
 
-    Transfer open(UpstreamCallbacks user, Runnable onChange) {
+    Transfer open(ConnectionCallbacks user, Runnable onChange) {
         eventLoop.execute(socket::open);
         return Objects.requireNonNull(join(user, onChange));
     }
 
     /// Null if it has ended.
-    synchronized @Nullable Transfer join(UpstreamCallbacks user, Runnable onChange) {
+    synchronized @Nullable Transfer join(ConnectionCallbacks user, Runnable onChange) {
         var share = new ConnectionShare(this, user, onChange);
         return isCurrent() && shares.add(share) ? share : null;
     }
@@ -252,7 +252,7 @@ final class DirectorConnection implements StreamSocket.Listener {
 
     private void watchOpen(long nowNanos) {
         endpoint.judge().onOpen(facts());
-        if (endpoint.showsNoCollector() || state == State.PASSED && stalledNanos >= CloseTimes.STALL_MAX) {
+        if (endpoint.showsNoCollector() || state == State.PASSED && stalledNanos >= Transfer.STALL_NANOS_MAX) {
             fail(RejectionCause.DIRECTOR_TIMEOUT, "it hung, or held no connection", Blame.NONE);
             return;
         }
@@ -269,7 +269,7 @@ final class DirectorConnection implements StreamSocket.Listener {
 
     /// Meanwhile a write shows nothing, as the kernel of a Director that hangs takes it too.
     private boolean awaitsJudge() {
-        return wish != Wish.IN_TIME || endpoint.judge().standing().silent();
+        return wish != Wish.IN_TIME || endpoint.judge().status().silent();
     }
 
     private void stepLater() {
@@ -300,17 +300,17 @@ final class DirectorConnection implements StreamSocket.Listener {
         if (output == Output.FULL || wish != Wish.IN_TIME || socket.hasOutdatedAddress()) {
             return true;
         }
-        var standing = endpoint.judge().standing();
-        if (shared && standing.phase() != CloseJudge.Phase.PROVEN) {
+        var status = endpoint.judge().status();
+        if (shared && status.phase() != CloseJudge.Phase.PROVEN) {
             // The confirmation would come no sooner.
             return false;
         }
-        boolean cheap = shared && standing.manner() != CloseJudge.Manner.LATE;
-        if (!shared && standing.crowded() && openNanos() >= CloseTimes.RETRY) {
+        boolean cheap = shared && status.manner() != CloseJudge.Manner.LATE;
+        if (!shared && status.crowded() && openNanos() >= CloseTimes.RETRY) {
             // Other Devices wait for its place.
             return true;
         }
-        long dueNanos = Math.min(standing.askByNanos(), cheap ? CloseTimes.PROOF : Long.MAX_VALUE);
+        long dueNanos = Math.min(status.askByNanos(), cheap ? CloseTimes.PROOF : Long.MAX_VALUE);
         return done == shares.size() || settings.resend() && openNanos() >= dueNanos;
     }
 
@@ -337,7 +337,7 @@ final class DirectorConnection implements StreamSocket.Listener {
     private synchronized void onOutputEnded() {
         askedNanos = callbacks.nowNanos();
         onProgress();
-        if (!hasEnded() && !hasLagged && endpoint.judge().standing().mayBePassed()) {
+        if (!hasEnded() && !hasLagged && endpoint.judge().status().mayBePassed()) {
             enter(State.PASSED);
         }
     }

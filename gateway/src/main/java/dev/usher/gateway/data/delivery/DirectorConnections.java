@@ -20,7 +20,7 @@ public final class DirectorConnections {
 
     private final AtomicLong numbers = new AtomicLong();
 
-    private record Key(EndpointHealth endpoint, SyslogSettings settings, Company company) {}
+    private record Key(EndpointHealth endpoint, SyslogSettings settings, TrafficClass trafficClass) {}
 
     /// Counts the backlogs.
     long nextNumber() {
@@ -31,16 +31,16 @@ public final class DirectorConnections {
     Transfer join(
             EndpointHealth endpoint,
             SyslogSettings settings,
-            Company company,
-            UpstreamCallbacks callbacks,
+            TrafficClass trafficClass,
+            ConnectionCallbacks callbacks,
             Runnable wake) {
-        if (company.isAlone()) {
+        if (trafficClass.isAlone()) {
             return new DirectorConnection(endpoint, settings, false, callbacks, () -> {}).open(callbacks, wake);
         }
-        return joinShared(new Key(endpoint, settings, company), callbacks, wake);
+        return joinShared(new Key(endpoint, settings, trafficClass), callbacks, wake);
     }
 
-    private synchronized Transfer joinShared(Key key, UpstreamCallbacks callbacks, Runnable wake) {
+    private synchronized Transfer joinShared(Key key, ConnectionCallbacks callbacks, Runnable wake) {
         var connections = open.computeIfAbsent(key, _ -> new ArrayList<>());
         while (true) {
             connections.removeIf(each -> !each.isCurrent());
@@ -60,16 +60,17 @@ public final class DirectorConnections {
     /// Null for a new one. A connection of the same event loop spares each write a change of threads.
     private static @Nullable DirectorConnection choose(
             List<DirectorConnection> connections, Key key, Executor eventLoop) {
-        var company = key.company;
+        var trafficClass = key.trafficClass;
         var best = connections.stream()
                 .min(Comparator.comparing((DirectorConnection each) -> !each.eventLoop.equals(eventLoop))
                         .thenComparingInt(DirectorConnection::users))
                 .orElse(null);
         boolean full = connections.size()
-                >= (company.group() == 0 && !key.endpoint.judge().standing().crowded()
-                        ? company.kind().connectionsMax
+                >= (trafficClass.group() == 0 && !key.endpoint.judge().status().crowded()
+                        ? trafficClass.kind().connectionsMax
                         : 1);
-        boolean suffices = company.kind() == Company.Kind.QUIET && best != null && best.eventLoop.equals(eventLoop);
+        boolean suffices =
+                trafficClass.kind() == TrafficClass.Kind.QUIET && best != null && best.eventLoop.equals(eventLoop);
         return full || suffices ? best : null;
     }
 

@@ -58,7 +58,7 @@ public interface DirectorSelector extends CountedRoute {
     default boolean hasAnsweringPeer(EndpointHealth endpoint) {
         return selectable().stream()
                 .anyMatch(other ->
-                        !other.equals(endpoint) && !other.judge().standing().silent());
+                        !other.equals(endpoint) && !other.judge().status().silent());
     }
 
     HealthSettings healthSettings();

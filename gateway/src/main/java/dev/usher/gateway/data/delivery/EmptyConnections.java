@@ -35,7 +35,7 @@ public final class EmptyConnections implements CloseJudge {
 
     private boolean obsolete;
     private long usedNanos;
-    private volatile Standing standing;
+    private volatile Status status;
 
     /// What the judge needs of one listener on one event loop.
     public interface Environment {
@@ -65,7 +65,7 @@ public final class EmptyConnections implements CloseJudge {
         this.endpoint = endpoint;
         this.environment = environment;
         this.machine = new CloseMachine(policy(), environment.nowNanos());
-        this.standing = machine.standing();
+        this.status = machine.status();
     }
 
     /// Keeps the judge of `endpoint` at work.
@@ -108,11 +108,11 @@ public final class EmptyConnections implements CloseJudge {
             return;
         }
         obsolete = environment.isObsolete();
-        long unusedNanosMax = standing.phase() == Phase.FAILING ? CloseTimes.FAILING_MAX : CloseTimes.WITNESS_MAX;
+        long unusedNanosMax = status.phase() == Phase.FAILING ? CloseTimes.FAILING_MAX : CloseTimes.MONITOR_MAX;
         if (environment.nowNanos() - usedNanos >= (obsolete ? CloseTimes.RETRY : unusedNanosMax)) {
             stop();
         } else {
-            boolean hasAlternative = standing.silent()
+            boolean hasAlternative = status.silent()
                     && (environment.hasSpool() || environment.directors().hasAnsweringPeer(endpoint));
             handle(new CloseEvent.Tick(policy(), hasAlternative));
         }
@@ -125,8 +125,8 @@ public final class EmptyConnections implements CloseJudge {
     }
 
     @Override
-    public Standing standing() {
-        return standing;
+    public Status status() {
+        return status;
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class EmptyConnections implements CloseJudge {
 
     private void handle(CloseEvent event) {
         var actions = machine.on(event, environment.nowNanos());
-        standing = machine.standing();
+        status = machine.status();
         actions.forEach(this::carryOut);
         if (event instanceof CloseEvent.Ended || event instanceof CloseEvent.Stopped) {
             awaitingAnswer.forEach(Runnable::run);

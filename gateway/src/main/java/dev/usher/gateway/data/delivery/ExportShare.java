@@ -14,7 +14,7 @@ final class ExportShare implements Transfer {
     private static final long PROMPT_NANOS = Duration.ofSeconds(1).toNanos();
 
     final MessageQueue queue;
-    final QueueCallbacks callbacks;
+    final ExportCallbacks callbacks;
     final Executor eventLoop;
 
     /// How many of its batches are neither accepted nor given up.
@@ -30,7 +30,7 @@ final class ExportShare implements Transfer {
     private boolean left;
 
     ExportShare(
-            EndpointHealth endpoint, MessageQueue queue, ExportLanes lanes, QueueCallbacks callbacks, Runnable wake) {
+            EndpointHealth endpoint, MessageQueue queue, ExportLanes lanes, ExportCallbacks callbacks, Runnable wake) {
         this.queue = queue;
         this.callbacks = callbacks;
         this.eventLoop = callbacks.eventLoop();

@@ -6,7 +6,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.ExportStanding;
+import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,8 +31,8 @@ final class LogExport {
     final ExportGroup group;
 
     private final EndpointHealth endpoint;
-    private final ExportStanding standing;
-    private final QueueCallbacks callbacks;
+    private final ExportHistory history;
+    private final ExportCallbacks callbacks;
     private final DirectorSelector directors;
     private final ExportSearch search;
 
@@ -58,9 +58,9 @@ final class LogExport {
             @Nullable IpAddress onlySource,
             boolean witnessed) {}
 
-    LogExport(EndpointHealth endpoint, QueueCallbacks callbacks, ExportGroup group) {
+    LogExport(EndpointHealth endpoint, ExportCallbacks callbacks, ExportGroup group) {
         this.endpoint = endpoint;
-        this.standing = endpoint.exports;
+        this.history = endpoint.exports;
         this.callbacks = callbacks;
         this.directors = callbacks.directors().copy();
         this.group = group;
@@ -103,7 +103,7 @@ final class LogExport {
 
     private void sendNext(@Nullable MergedRequest into) {
         while (!ended && inFlight == null) {
-            var part = standing.isPaused() ? null : search.next();
+            var part = history.isPaused() ? null : search.next();
             if (part == null) {
                 if (search.isFruitless()) {
                     pause(-1);
@@ -112,7 +112,7 @@ final class LogExport {
                 return;
             }
             var body = part.body(callbacks.exporter());
-            if (!standing.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
+            if (!history.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
                 search.divide(part);
             } else {
                 send(part, body, into);
@@ -145,14 +145,14 @@ final class LogExport {
         if (answer.outcome() != ExchangeOutcome.ACCEPTED) {
             refusal = answer;
             if (!sent.witnessed) {
-                standing.onFailed();
+                history.onFailed();
             }
         }
         switch (answer.outcome()) {
             case ACCEPTED, PARTLY_REJECTED -> onAccepted(sent, answer);
             case INVALID -> onRejected(sent, answer);
             case TOO_LARGE -> {
-                standing.onTooLarge(merged == null ? sent.bytes : merged.bytes(), callbacks.nowNanos());
+                history.onTooLarge(merged == null ? sent.bytes : merged.bytes(), callbacks.nowNanos());
                 onRejected(sent, answer);
             }
             case INTERNAL_ERROR -> onInternalError(sent, answer);
@@ -173,7 +173,7 @@ final class LogExport {
 
     /// A partial success does not say which records it has rejected.
     private void onAccepted(InFlight sent, LogExporter.Answer answer) {
-        standing.onAccepted(sent.sentNanos);
+        history.onAccepted(sent.sentNanos);
         search.onAccepted(sent.part);
         long rejected = answer.rejectedRecords();
         for (var item : List.copyOf(sent.part.items())) {
@@ -230,7 +230,7 @@ final class LogExport {
 
     /// @param millis negative if the Director has named no time
     private void pause(long millis) {
-        standing.pause(
+        history.pause(
                 Duration.ofMillis(millis < 0 ? PAUSE_MILLIS : Math.min(millis, PAUSE_MILLIS_MAX)), callbacks.timers());
     }
 

@@ -35,7 +35,7 @@ final class MergedRequest {
 
     /// Takes over `body`, as [LogExporter#send] does. Returns null instead if the request would be too large.
     synchronized LogExporter.@Nullable Request add(
-            QueueCallbacks callbacks, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
+            ExportCallbacks callbacks, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
         if (bytes + body.readableBytes() > endpoint.exports.bytesMax(callbacks.nowNanos())) {
             return null;
         }
@@ -45,7 +45,7 @@ final class MergedRequest {
     }
 
     /// To be called once by each event loop, whether it has added a body or not.
-    synchronized void onReady(QueueCallbacks callbacks, DirectorSelector directors) {
+    synchronized void onReady(ExportCallbacks callbacks, DirectorSelector directors) {
         if (--awaitedLoops > 0 || parts.isEmpty()) {
             return;
         }
@@ -62,7 +62,7 @@ final class MergedRequest {
     }
 
     /// A partial success does not say which records it has rejected, so they count for the first parts.
-    private synchronized void onAnswer(LogExporter.Answer answer, QueueCallbacks callbacks) {
+    private synchronized void onAnswer(LogExporter.Answer answer, ExportCallbacks callbacks) {
         ended = true;
         answeredNanos = callbacks.nowNanos();
         long rejected = answer.rejectedRecords();

@@ -24,7 +24,7 @@ public final class MessageQueue {
 
     final TrafficCounter accounting;
 
-    /// Null unless the messages go by OTLP, where a [LogExport] says when they are counted.
+    /// Null unless the messages go by OTLP.
     private final @Nullable ArrivalStamps stamps;
 
     private final QueueCallbacks callbacks;
@@ -138,8 +138,9 @@ public final class MessageQueue {
         }
     }
 
-    MessageQueue(QueueCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, boolean exports) {
-        this.stamps = exports ? callbacks.exporter().stamps() : null;
+    MessageQueue(
+            QueueCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, @Nullable ArrivalStamps stamps) {
+        this.stamps = stamps;
         this.callbacks = callbacks;
         this.clock = new SteadyClock(callbacks);
         this.accounting = accounting;
@@ -308,18 +309,11 @@ public final class MessageQueue {
     }
 
     /// Notes that the first waiting batch was written; it is unconfirmed from now on.
-    ///
-    /// @param othersTaken whether its Director has confirmed messages since a connection last broke
-    void onWritten(DirectorRuntimeState director, boolean othersTaken) {
+    void onWritten() {
         var batch = removeWaiting();
         times.onWritten(batch);
-        batch.onTrial = othersTaken;
         unconfirmed.addLast(batch);
         batch.written = true;
-        if (stamps == null) {
-            countRepeat(batch, director);
-            onReached(batch, director);
-        }
     }
 
     /// To be called as `batch` is sent. However often a Director refuses it then, it counts as one duplicate.

@@ -24,8 +24,8 @@ final class MessageTrial {
     private final MessageQueue queue;
     private final BacklogOwner owner;
     private final FailedAttempts failures;
-    private final CompanyChoice companies;
-    private final UpstreamCallbacks callbacks;
+    private final TrafficClassifier classifier;
+    private final ConnectionCallbacks callbacks;
     private final long retryNanos;
 
     /// When a connection last broke with messages.
@@ -36,13 +36,13 @@ final class MessageTrial {
     /// @param retry the time between attempts while no Director takes other messages
     MessageTrial(
             MessageQueue queue,
-            UpstreamCallbacks callbacks,
+            ConnectionCallbacks callbacks,
             BacklogOwner owner,
             FailedAttempts failures,
-            CompanyChoice companies,
+            TrafficClassifier classifier,
             Duration retry) {
         this.failures = failures;
-        this.companies = companies;
+        this.classifier = classifier;
         this.owner = owner;
         this.queue = queue;
         this.callbacks = callbacks;
@@ -87,9 +87,9 @@ final class MessageTrial {
         }
         callbacks.unreadMessages().onFailed(failed.endpoint());
         if (blame == Transfer.Blame.SHARED && written.bytes() > 0) {
-            companies.onSharedBreak();
+            classifier.onSharedBreak();
         } else if (onBrokenConnection(failed.endpoint(), written)) {
-            companies.onHarmful();
+            classifier.onHarmful();
         }
     }
 

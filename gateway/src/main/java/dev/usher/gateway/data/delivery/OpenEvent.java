@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The batch with the event is held back for a moment, and grows by each further line. Neither a change of connections
 /// nor the spool divides a batch. A Device whose lines come too late for that has *long events*, for which
-/// [CompanyChoice], [ResendWindow] and [SpooledEvent] provide. *Confined to one event loop.*
+/// [TrafficClassifier], [ResendWindow] and [SpooledEvent] provide. *Confined to one event loop.*
 final class OpenEvent {
     /// How long the next line is awaited: 50 ms, and a margin for jitter.
     private static final long GAP_NANOS = Duration.ofMillis(60).toNanos();
@@ -107,7 +107,7 @@ final class OpenEvent {
             return;
         }
         var endpoint = backlog.endpoint();
-        if (longEvents && endpoint != null && endpoint.judge().standing().crowded()) {
+        if (longEvents && endpoint != null && endpoint.judge().status().crowded()) {
             // Otherwise ever more Devices would take turns on the few connections that the Director allows.
             longEvents = false;
         }

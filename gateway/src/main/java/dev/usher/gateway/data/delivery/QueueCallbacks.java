@@ -6,7 +6,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.Executor;
 
-/// What a [MessageQueue] and its exports need of the gateway. *Confined to one event loop.*
+/// What a [MessageQueue] needs of the gateway. *Confined to one event loop.*
 public interface QueueCallbacks extends Ticker {
     long nowNanos();
 
@@ -22,8 +22,6 @@ public interface QueueCallbacks extends Ticker {
     ByteBufAllocator allocator();
 
     DirectorSelector directors();
-
-    LogExporter exporter();
 
     /// Logs that `count` messages, if any, may have reached no Director.
     void onMessagesLost(long count, String reason);

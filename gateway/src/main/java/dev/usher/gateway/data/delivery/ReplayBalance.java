@@ -20,6 +20,8 @@ final class ReplayBalance {
     /// If that takes this long, and the replay cannot read on, those messages are sent again.
     private static final long MOVE_NANOS_MAX = Duration.ofMillis(2500).toNanos();
 
+    private static final long TOO_SLOW_NANOS = Duration.ofMinutes(1).toNanos();
+
     /// The Directors to which that has happened. They get nothing more for a minute, while there are others.
     final Set<DirectorRuntimeState> tooSlow = new HashSet<>();
 
@@ -32,7 +34,7 @@ final class ReplayBalance {
     ///
     /// @param stuck whether the replay has no room to read on, and may send messages again
     void relieve(List<SyslogBacklog> backlogs, boolean stuck, long nowNanos) {
-        if (nowNanos - tooSlowNanos >= CompanyChoice.MEMORY_NANOS) {
+        if (nowNanos - tooSlowNanos >= TOO_SLOW_NANOS) {
             tooSlow.clear();
         }
         var lagging =

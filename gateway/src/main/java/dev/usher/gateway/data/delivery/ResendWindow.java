@@ -66,12 +66,12 @@ final class ResendWindow {
     /// The age at which a [DirectorConnection] that is not shared ends by itself.
     private long lifeNanos(EndpointHealth target) {
         return Math.min(
-                settings.confirmInterval().toNanos(), target.judge().standing().askByNanos());
+                settings.confirmInterval().toNanos(), target.judge().status().askByNanos());
     }
 
-    void onWritten(long nowNanos) {
+    void onWritten(MessageBatch batch, long nowNanos) {
         firstWriteNanos = isEmpty() ? nowNanos : firstWriteNanos;
-        firstArrivalNanos = empty ? queue.next().arrivalNanos : firstArrivalNanos;
+        firstArrivalNanos = empty ? batch.arrivalNanos : firstArrivalNanos;
         empty = false;
     }
 

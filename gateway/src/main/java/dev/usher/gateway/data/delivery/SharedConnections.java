@@ -38,6 +38,9 @@ public final class SharedConnections {
 
     private static final int COMMON_APART = 16;
 
+    /// For so long a source stays apart after its last unusual datagram.
+    private static final long APART_NANOS = Duration.ofMinutes(1).toNanos();
+
     /// From this part of `limits.queue_size` on, a backlog is critical.
     private static final int CRITICAL_SHARE = 2;
 
@@ -48,6 +51,7 @@ public final class SharedConnections {
 
     private final DatagramOrigins origins = new DatagramOrigins();
     private final WeightedTurns turns;
+    private final boolean byteStream;
     private final List<Lane> active = new ArrayList<>();
 
     /// Those of the deal before, until their messages are confirmed or spooled.
@@ -82,16 +86,14 @@ public final class SharedConnections {
         this.callbacks = callbacks;
         this.directors = callbacks.directors();
         this.turns = new WeightedTurns(directors.nextFirstTurn());
-
         deal();
+        this.byteStream = active.getFirst().backlog.receipt().isByteStream();
     }
 
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
         var lane = laneOf(
-                origin.source(),
-                settings.spread() ? turns.next() : 0,
-                shape != MessageShape.USUAL && !settings.exportsOtlp());
+                origin.source(), settings.spread() ? turns.next() : 0, shape != MessageShape.USUAL && byteStream);
         if (lane.exceeds(1)
                 && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
                         || relievedNanos != shared.loop.nowNanos())) {
@@ -112,8 +114,7 @@ public final class SharedConnections {
         var queue = lane.backlog.queue;
         try {
             // The messages of a batch for OTLP share their time, so later rounds cannot fill it.
-            int laterBytes =
-                    (int) Math.min(queue.newBytes() / 4, settings.exportsOtlp() ? lane.roundBytes : Long.MAX_VALUE);
+            int laterBytes = (int) Math.min(queue.newBytes() / 4, byteStream ? Long.MAX_VALUE : lane.roundBytes);
             writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, laterBytes));
             return true;
         } catch (OutOfMemoryError error) {
@@ -188,9 +189,7 @@ public final class SharedConnections {
         active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
         List.copyOf(apart.values()).forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
         apart.values().forEach(Lane::onQueueChanged);
-        apart.values()
-                .removeIf(
-                        lane -> lane.backlog.isEmpty() && nowNanos - lane.disturbedNanos >= CompanyChoice.MEMORY_NANOS);
+        apart.values().removeIf(lane -> lane.backlog.isEmpty() && nowNanos - lane.disturbedNanos >= APART_NANOS);
     }
 
     private boolean isOutdated() {

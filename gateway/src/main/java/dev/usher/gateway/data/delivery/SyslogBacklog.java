@@ -29,12 +29,11 @@ final class SyslogBacklog implements Backlog {
     private final UpstreamCallbacks callbacks;
     private final TrafficCounter accounting;
     private final BacklogOwner owner;
-    private final Receipt.Explicit receipt;
+    private final SyslogTransport receipt;
     private final FailedAttempts failures;
     private final ResendWindow window;
-    private final MessageTrial trial;
-    private final DirectorPatience patience;
-    private final CompanyChoice companies;
+    private final Transfers transfers;
+    private final StallTimeout stallTimeout;
     private final PendingReceipts pending = new PendingReceipts();
     private final BacklogBarrier barrier = new BacklogBarrier();
     private final SpooledEvent spooledEvent = new SpooledEvent();
@@ -51,7 +50,7 @@ final class SyslogBacklog implements Backlog {
     private long lastDeliveryNanos;
 
     /// @param slot makes the balancer count the backlog, and a drain wait for it
-    private record Sending(Transfer transfer, Company company, InFlightSlot slot) {}
+    private record Sending(Transfer transfer, InFlightSlot slot) {}
 
     SyslogBacklog(
             SyslogSettings settings,
@@ -64,14 +63,13 @@ final class SyslogBacklog implements Backlog {
         this.accounting = accounting;
         this.owner = owner;
         this.overflow = overflow;
-        this.receipt = Receipt.Explicit.of(settings);
-        this.queue = new MessageQueue(callbacks, accounting, owner, settings.exportsOtlp());
-        this.lastDeliveryNanos = callbacks.nowNanos();
         this.failures = new FailedAttempts(settings.confirmTimeout());
-        this.patience = new DirectorPatience(this, settings, callbacks, owner, failures);
+        this.transfers = callbacks.newTransfers(new BacklogContext(settings, accounting, owner, failures));
+        this.receipt = transfers.transport();
+        this.queue = transfers.queue();
+        this.lastDeliveryNanos = callbacks.nowNanos();
+        this.stallTimeout = new StallTimeout(this, settings, callbacks, owner, failures);
         this.window = new ResendWindow(settings, callbacks, queue);
-        this.companies = new CompanyChoice(settings, callbacks, owner);
-        this.trial = new MessageTrial(queue, callbacks, owner, failures, companies, settings.confirmInterval());
     }
 
     @Nullable
@@ -119,9 +117,7 @@ final class SyslogBacklog implements Backlog {
 
     /// Whether it has a connection to itself, or its next batch needs one.
     boolean isAlone() {
-        return sending == null
-                ? hasWaiting() && companies.next(queue, callbacks.nowNanos()).isAlone()
-                : sending.company.isAlone();
+        return (sending != null || hasWaiting()) && transfers.isAlone();
     }
 
     /// Whether its Director keeps up, so that it could finish in a moment.
@@ -173,7 +169,7 @@ final class SyslogBacklog implements Backlog {
         lastDeliveryNanos = hasWaiting() ? lastDeliveryNanos : nowNanos;
         if (sending != null) {
             sending.transfer.check(nowNanos);
-            patience.watch(sending.transfer);
+            stallTimeout.watch(sending.transfer);
         }
         advance();
         if (hasWaiting()) {
@@ -264,31 +260,21 @@ final class SyslogBacklog implements Backlog {
             return;
         }
         var usual = endpoint == null ? directors().pick(failures.directors) : endpoint;
-        var target = usual == null ? null : trial.target(receipt.orSooner(usual, directors()));
+        var target = usual == null ? null : transfers.target(usual);
         if (target != null && !target.equals(endpoint)) {
             moveTo(target);
         }
-        if (target == null || !maySend(target, nowNanos)) {
+        if (target == null
+                || !transfers.prepare(target, pending.isEmpty(), nowNanos)
+                || !overflow.mayUse(this, target)) {
             return;
         }
-        var company = companies.next(queue, nowNanos);
-        if (!company.isAlone() || callbacks.tryTakeFile()) {
+        var transfer = transfers.begin(target, this::advance, nowNanos);
+        if (transfer != null) {
             window.open();
-            sending = new Sending(
-                    receipt.begin(target, company, queue, callbacks, this::advance),
-                    company,
-                    receipt.acquireSlot(target));
+            sending = new Sending(transfer, receipt.acquireSlot(target));
             send(sending, nowNanos);
         }
-    }
-
-    private boolean maySend(EndpointHealth target, long nowNanos) {
-        if (trial.awaitsOthers(target) && !(pending.isEmpty() && trial.makeWay(nowNanos))) {
-            return false;
-        }
-        return receipt.prepare(target, callbacks)
-                && overflow.mayUse(this, target)
-                && (queue.nextHistory() != History.SUSPECT || receipt.isGivenBy(target));
     }
 
     private void send(Sending current, long nowNanos) {
@@ -304,7 +290,7 @@ final class SyslogBacklog implements Backlog {
                 || window.isFull()
                 || barrier.isSet() && !hasWaiting()
                 || done && (isClosing() || !settings.resend() || owner.isAwaited())
-                || window.isConfirmationDue(current.company.isAlone(), nowNanos)) {
+                || window.isConfirmationDue(transfers.isAlone(), nowNanos)) {
             current.transfer.wish(Wish.SOON);
         } else {
             current.transfer.wish(done ? Wish.DONE : Wish.IN_TIME);
@@ -313,23 +299,21 @@ final class SyslogBacklog implements Backlog {
 
     /// Returns false if the next batch needs another transfer.
     private boolean write(Sending current, long nowNanos) {
-        var target = current.transfer.endpoint();
+
         while (hasWaiting() && !window.isFull()) {
-            if (!window.fitsNext(current.transfer) || !current.company.admits(companies.next(queue, nowNanos))) {
+            if (!window.fitsNext(current.transfer) || !transfers.admitsNext(nowNanos)) {
                 return false;
             }
             if (owner.followsAnother() || isBehind()) {
                 return window.isEmpty();
             }
             var batch = queue.next();
-            if (!failures.mayWrite(current.transfer) || !current.transfer.offer(batch, companies.hasBroken(batch))) {
+            if (!failures.mayWrite(current.transfer) || !transfers.writeNext(current.transfer)) {
                 break;
             }
             overflow.onSending();
 
-            window.onWritten(nowNanos);
-            companies.onWritten(batch);
-            queue.onWritten(target.director(), batch.isSuspect() && trial.hasTakenOthers(target));
+            window.onWritten(batch, nowNanos);
             if (!settings.resend()) {
                 queue.releaseWritten(batch.bytes.readableBytes(), settings.windowBytes());
             }
@@ -344,7 +328,7 @@ final class SyslogBacklog implements Backlog {
         if (current != null && state == Transfer.State.FAILED) {
             var failure = current.transfer.failure();
             var written = queue.takeUnconfirmed();
-            trial.onFailed(current.transfer, written);
+            transfers.onFailed(current.transfer, written);
             queue.resend(written);
             leave(failure.cause().directorFailed(), failure.reason());
         } else if (current != null && state != Transfer.State.UNDER_WAY) {
@@ -366,7 +350,7 @@ final class SyslogBacklog implements Backlog {
         } else if (hasWritten()) {
             pending.add(
                     new PendingReceipts.Entry(read.slot, read.transfer, lastDeliveryNanos, queue.takeUnconfirmed()));
-            forgetSending(read);
+            forgetSending();
         }
         endSending(false);
         owner.onClosed();
@@ -375,7 +359,7 @@ final class SyslogBacklog implements Backlog {
     private void settlePending() {
         for (var confirmed : pending.takeConfirmed(Math.min(window.fullBytes(), owner.pendingBytesMax()), receipt)) {
             failures.clear();
-            companies.onConfirmed();
+            transfers.onConfirmed();
             confirmed.confirm(queue);
         }
         var failed = pending.takeFailed();
@@ -390,7 +374,7 @@ final class SyslogBacklog implements Backlog {
         for (var entry : failed) {
             if (entry.hasFailed()) {
                 entry.slot().release(true);
-                trial.onFailed(entry.transfer(), entry.batches());
+                transfers.onFailed(entry.transfer(), entry.batches());
             }
         }
         PendingReceipts.resend(failed, queue);
@@ -414,17 +398,15 @@ final class SyslogBacklog implements Backlog {
         if (sending != null) {
             sending.transfer.leave();
             sending.slot.release(directorFailed);
-            forgetSending(sending);
+            forgetSending();
             queue.resend(queue.takeUnconfirmed());
         }
     }
 
-    private void forgetSending(Sending ended) {
+    private void forgetSending() {
         window.close();
         sending = null;
-        if (ended.company.isAlone()) {
-            callbacks.releaseFile();
-        }
+        transfers.onEnded();
     }
 
     @Override
@@ -447,7 +429,7 @@ final class SyslogBacklog implements Backlog {
     }
 
     @Override
-    public Receipt.Explicit receipt() {
+    public SyslogTransport receipt() {
         return receipt;
     }
 

@@ -30,9 +30,6 @@ public final class SyslogBacklogs {
     private final OpenEvent event;
     private final BacklogOwner owner;
 
-    /// The records of an export are never joined.
-    private final boolean keepsEvents;
-
     /// Any call of a backlog may end the relay.
     private boolean aborted;
 
@@ -49,7 +46,6 @@ public final class SyslogBacklogs {
         this.factory = () -> new SyslogBacklog(settings, callbacks, accounting, overflows.get(), owner);
         this.event = new OpenEvent(callbacks, settings.queueBytes(), this::advance);
         this.owner = owner;
-        this.keepsEvents = !settings.exportsOtlp();
     }
 
     /// Those that are behind are left out, so that a slow Director does not hold up the others.
@@ -156,7 +152,7 @@ public final class SyslogBacklogs {
             return continued;
         }
         var receiver = receiving.get(turns.next());
-        if (keepsEvents && shape.hasPriority()) {
+        if (shape.hasPriority() && receiver.receipt().isByteStream()) {
             event.begin(receiver);
         }
         return receiver.queue;

@@ -13,7 +13,6 @@ import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.ExportStanding;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,9 +38,6 @@ public final class SyslogReplay extends Replay {
     private static final int SENDERS_MAX = 16_384;
     private static final int ROUNDS_MAX = 4096;
 
-    /// The spool deletes in order, so a restart repeats what was accepted behind the oldest message that was not.
-    private static final int EXPORTED_BYTES_MAX = 2 * ExportStanding.BYTES_MAX;
-
     /// What may wait, and what may be in memory at all, in units of [Environment#roundBytes].
     private static final int WAITING_MAX = 2;
 
@@ -52,6 +48,7 @@ public final class SyslogReplay extends Replay {
 
     private final Environment environment;
     private final SyslogSettings settings;
+    private final SyslogTransport transport;
     private final boolean mayShareConnections;
     private final Framing framing;
     private final ReplayBalance balance = new ReplayBalance();
@@ -73,6 +70,8 @@ public final class SyslogReplay extends Replay {
     /// What a replay needs of the gateway.
     public interface Environment {
         Ticker ticker();
+
+        SyslogTransport transport();
 
         /// @param directors a result of [SpoolReader#route]
         UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors);
@@ -139,6 +138,7 @@ public final class SyslogReplay extends Replay {
         this.settings = Objects.requireNonNull(listener.syslog());
         this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
         this.framing = framing;
+        this.transport = environment.transport();
     }
 
     @Override
@@ -190,7 +190,7 @@ public final class SyslogReplay extends Replay {
         return heldBytes < HELD_MAX * environment.roundBytes()
                 && senders.size() < SENDERS_MAX
                 && sentRounds() < ROUNDS_MAX
-                && (!settings.exportsOtlp() || undeletedBytes() < EXPORTED_BYTES_MAX);
+                && undeletedBytes() < transport.replayWindowBytes();
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class SyslogReplay extends Replay {
             return true;
         }
         var origin = batch.origin();
-        boolean beginsEvent = !settings.exportsOtlp() && beginsEvent(batch);
+        boolean beginsEvent = transport.isByteStream() && beginsEvent(batch);
         var continued = beginsEvent ? null : events.get(origin);
         var source = continued != null && continued.source.directors.equals(directors)
                 ? continued.source
@@ -211,7 +211,7 @@ public final class SyslogReplay extends Replay {
                         new ArrayList<>(1),
                         new HashMap<>(2),
                         new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
-        var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, settings.exportsOtlp()));
+        var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, !transport.isByteStream()));
         // Another connection of the source has come between the lines of an event, so this one is kept apart.
         boolean interrupted = continued != null && !origin.equals(continued.lastOrigin);
         boolean opensEvent = beginsEvent && reader.queue.hasOpenEvent(origin);
@@ -236,7 +236,7 @@ public final class SyslogReplay extends Replay {
         if (opensEvent || sender.event != null) {
             sender.holdEvent(batch);
         } else {
-            framing.write(batch, queue, settings.exportsOtlp() ? 0 : (int) queue.waitingBytes() / 4);
+            framing.write(batch, queue, transport.isByteStream() ? (int) queue.waitingBytes() / 4 : 0);
         }
         sender.fed = true;
         sender.recount();

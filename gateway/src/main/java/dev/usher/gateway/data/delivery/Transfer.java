@@ -2,10 +2,14 @@ package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.EndpointHealth;
+import java.time.Duration;
 
 /// Some messages of one [SyslogBacklog] on their way to one Director, from the first write until their receipt.
 /// *Confined to the event loop of that backlog.*
 interface Transfer {
+
+    /// How long messages stay with a Director that neither reads nor confirms, if they can go to a spool.
+    long STALL_NANOS_MAX = Duration.ofMillis(9_500).toNanos();
 
     enum State {
         /// The Director may still have to read its messages, so later ones must take no other way.

@@ -10,12 +10,11 @@ public interface CloseJudge {
 
     /// Takes each close in order for a confirmation. It serves a data plane that checks no health.
     CloseJudge TRUSTING = new CloseJudge() {
-        private final Standing standing =
-                new Standing(Phase.PROVEN, Manner.IN_ORDER, false, false, false, Long.MAX_VALUE);
+        private final Status status = new Status(Phase.PROVEN, Manner.IN_ORDER, false, false, false, Long.MAX_VALUE);
 
         @Override
-        public Standing standing() {
-            return standing;
+        public Status status() {
+            return status;
         }
 
         @Override
@@ -59,7 +58,7 @@ public interface CloseJudge {
     /// @param crowded whether it has lately rejected a connection before its first message, as at a connection
     /// @param lagging whether a close has lately taken longer than usual
     /// @param askByNanos the age by which a connection has to be confirmed, before the endpoint ends it
-    record Standing(Phase phase, Manner manner, boolean silent, boolean crowded, boolean lagging, long askByNanos) {
+    record Status(Phase phase, Manner manner, boolean silent, boolean crowded, boolean lagging, long askByNanos) {
 
         /// Whether later messages need not wait for a close, as the endpoint keeps up and is only slow to close.
         public boolean mayBePassed() {
@@ -96,7 +95,7 @@ public interface CloseJudge {
         BROKEN
     }
 
-    Standing standing();
+    Status status();
 
     /// To be called with each periodic run until the endpoint has closed `connection`.
     void onOpen(Connection connection);

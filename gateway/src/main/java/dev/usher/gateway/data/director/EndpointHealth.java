@@ -21,7 +21,7 @@ public final class EndpointHealth {
     /// About so many of the latest responses make up the [#refusalRate].
     private static final int RATE_RESPONSES = 16;
 
-    public final ExportStanding exports = new ExportStanding();
+    public final ExportHistory exports = new ExportHistory();
 
     private final DirectorRuntimeState director;
     private final Address address;
@@ -112,7 +112,7 @@ public final class EndpointHealth {
     /// Whether its judge finds no collector behind it. Its syslog connections are reset then, so it stays ejected
     /// whatever health checks find.
     public boolean showsNoCollector() {
-        return judge.standing().phase() == CloseJudge.Phase.FAILING;
+        return judge.status().phase() == CloseJudge.Phase.FAILING;
     }
 
     /// Gives the endpoint a judge of its own, unless it has one.
@@ -123,7 +123,7 @@ public final class EndpointHealth {
     /// Records that syslog messages which it had read by `nanos` are confirmed.
     public synchronized void recordConfirmation(long nanos) {
         recordSuccess();
-        confirmedManner = judge.standing().manner();
+        confirmedManner = judge.status().manner();
         if (!hasConfirmedAfter(nanos)) {
             confirmedNanos = nanos;
         }

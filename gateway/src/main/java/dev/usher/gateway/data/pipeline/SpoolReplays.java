@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.SpoolReader;
@@ -13,6 +12,7 @@ import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
+import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,8 +62,8 @@ final class SpoolReplays implements RelayGroup, Replays.Environment {
     @Override
     public Replay newReplay(SpoolQueue queue, Executor eventLoop) {
         var router = new SpoolRouter(listener, state, queue.name);
-        return factory.apply(
-                new SpoolReader(queue, eventLoop, Receipt.of(listener.settings().protocol()), router::route));
+        return factory.apply(new SpoolReader(
+                queue, eventLoop, SyslogUpstream.receiptOf(listener.settings().protocol()), router::route));
     }
 
     @Override

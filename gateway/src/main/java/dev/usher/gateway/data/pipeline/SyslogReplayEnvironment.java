@@ -6,12 +6,14 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.SpoolReader;
 import dev.usher.gateway.data.delivery.SyslogReplay;
+import dev.usher.gateway.data.delivery.SyslogTransport;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
+import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import java.util.Objects;
 
 /// Gives a [SyslogReplay] what it needs of the gateway. *Confined to one event loop.*
@@ -40,5 +42,11 @@ record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state) i
     @Override
     public long roundBytes() {
         return state.condition.memory.heldBytesMax();
+    }
+
+    @Override
+    public SyslogTransport transport() {
+        return SyslogUpstream.transportOf(
+                Objects.requireNonNull(listener.settings().protocol().syslog()));
     }
 }

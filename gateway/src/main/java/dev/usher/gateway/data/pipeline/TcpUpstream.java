@@ -16,7 +16,6 @@ import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
-import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
@@ -26,6 +25,7 @@ import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.relay.device.ProxyHeaderWriter;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.syslog.SyslogSocket;
+import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.ByteBufAllocator;
 import java.net.InetSocketAddress;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects to Directors in the name of one Device, for its live connection or for its spooled messages. *Confined to
 /// one event loop.*
-class TcpUpstream implements UpstreamCallbacks {
+class TcpUpstream implements SyslogUpstream {
     private static final System.Logger LOG = System.getLogger(TcpUpstream.class.getName());
 
     final ListenerContext listener;

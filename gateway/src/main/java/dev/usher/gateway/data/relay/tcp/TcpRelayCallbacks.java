@@ -4,8 +4,8 @@ import dev.usher.gateway.core.config.listener.DeviceRates;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.DeviceAccount;
+import dev.usher.gateway.data.delivery.ConnectionCallbacks;
 import dev.usher.gateway.data.delivery.TimeoutClock;
-import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What a [TcpRelay] needs of the gateway. *Confined to one event loop.*
-public interface TcpRelayCallbacks extends UpstreamCallbacks {
+public interface TcpRelayCallbacks extends ConnectionCallbacks {
 
     /// What a connection needs to put its messages into the spool.
     record SpoolAccess(Spool spool, SpoolOrigin origin, ConnectionOrder.Place place) {}

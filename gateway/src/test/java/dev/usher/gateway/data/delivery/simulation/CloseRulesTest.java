@@ -19,7 +19,7 @@ class CloseRulesTest {
         endpoint.resets = true;
 
         assertThat(asked().close(true, () -> {})).isEqualTo(Ruling.CONFIRMED);
-        assertThat(endpoint.standing().manner()).isEqualTo(Manner.RESET);
+        assertThat(endpoint.status().manner()).isEqualTo(Manner.RESET);
     }
 
     @Test
@@ -145,7 +145,7 @@ class CloseRulesTest {
         endpoint.pass(1_000);
 
         assertThat(carrier.close()).isEqualTo(Ruling.CONFIRMED);
-        assertThat(endpoint.standing().manner()).isEqualTo(Manner.LATE);
+        assertThat(endpoint.status().manner()).isEqualTo(Manner.LATE);
     }
 
     @Test
@@ -155,7 +155,7 @@ class CloseRulesTest {
         for (int i = 0; i < 30; i++) {
             assertThat(asked().close()).isEqualTo(Ruling.CONFIRMED);
         }
-        assertThat(Duration.ofNanos(endpoint.standing().askByNanos())).hasMillis(2_500);
+        assertThat(Duration.ofNanos(endpoint.status().askByNanos())).hasMillis(2_500);
     }
 
     @Test
@@ -176,7 +176,7 @@ class CloseRulesTest {
         endpoint.oneAtATime = true;
 
         assertThat(asked().close()).isEqualTo(Ruling.CONFIRMED);
-        assertThat(endpoint.standing().manner()).isEqualTo(Manner.ONE_AT_A_TIME);
+        assertThat(endpoint.status().manner()).isEqualTo(Manner.ONE_AT_A_TIME);
     }
 
     @Test
@@ -195,12 +195,12 @@ class CloseRulesTest {
     void aLateDirectorThatFallsBehindIsAwaited() {
         endpoint.answersAfter = 300;
         var carrier = asked();
-        assertThat(endpoint.standing().mayBePassed()).isTrue();
+        assertThat(endpoint.status().mayBePassed()).isTrue();
 
         endpoint.pass(2_000);
         carrier.close();
 
-        assertThat(endpoint.standing().mayBePassed()).isFalse();
+        assertThat(endpoint.status().mayBePassed()).isFalse();
     }
 
     @Test
@@ -221,12 +221,12 @@ class CloseRulesTest {
 
         endpoint.pass(90_000);
 
-        assertThat(endpoint.standing().manner()).isEqualTo(Manner.NEVER);
+        assertThat(endpoint.status().manner()).isEqualTo(Manner.NEVER);
         assertThat(endpoint.ejections).isEmpty();
     }
 
     @Test
-    void witnessesCostThreeConnectionsAMinute() {
+    void monitorsCostThreeConnectionsAMinute() {
         endpoint.pass(600_000);
 
         assertThat(endpoint.connections).isLessThan(35);
@@ -237,7 +237,7 @@ class CloseRulesTest {
     @CsvSource(textBlock = """
             resetsNormally,       0, fluentdConfirmsByItsUsualReset
             resetsNormally,       1, aResetOfRsyslogIsNoConfirmation
-            lacksWitness,         0, syslogNgThatIsStoppedHasNotConfirmed
+            lacksMonitor,         0, syslogNgThatIsStoppedHasNotConfirmed
             isProof,              1, haproxyWithoutItsCollectorIsEjected
             hasReachedCollector,  1, syslogNgIsNotAskedWhileItPauses
             mayRejectMessage,     0, victoriaLogsGetsTimeToRejectALine
@@ -246,7 +246,7 @@ class CloseRulesTest {
             isAmongRejections,    0, aCloseOfNginxAmongRejectionsIsDoubted
             gaveUpAfterFirstByte, 0, haproxyThatConnectsAtTheFirstByteIsDoubted
             gaveUpAfterFirstByte, 1, aPauseOfTwoSecondsCastsNoDoubt
-            endedLikeWitness,     0, haproxyWhoseMachineIsGoneIsDoubted
+            endedLikeMonitor,     0, haproxyWhoseMachineIsGoneIsDoubted
             awaitsRenewal,        0, haproxyWhoseMachineIsGoneIsDoubted
             usualNanos,           0, aDistantCollectorMayAlwaysCloseLate
             hasSuccessor,         0, theAgeLimitOfVectorIsLearntWithoutAGap

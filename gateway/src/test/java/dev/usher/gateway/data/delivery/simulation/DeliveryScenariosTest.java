@@ -115,7 +115,7 @@ class DeliveryScenariosTest {
         gateway.world.directors.getFirst().become(SimulatedCollector.Condition.PAUSED);
         pass(gateway, 4_000);
 
-        assertThat(gateway.routes.all.getFirst().endpoint.judge().standing().manner())
+        assertThat(gateway.routes.all.getFirst().endpoint.judge().status().manner())
                 .isEqualTo(CloseJudge.Manner.IN_ORDER);
     }
 

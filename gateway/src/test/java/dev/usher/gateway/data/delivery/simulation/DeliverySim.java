@@ -74,7 +74,7 @@ class DeliverySim {
     @Tag("soak")
     @Tag("simulations")
     void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
-        assertFinds("delivery.CloseMachine.lacksWitness", 0, "lost uncounted");
+        assertFinds("delivery.CloseMachine.lacksMonitor", 0, "lost uncounted");
     }
 
     @Test

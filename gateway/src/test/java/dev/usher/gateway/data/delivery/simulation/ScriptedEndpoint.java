@@ -91,8 +91,8 @@ final class ScriptedEndpoint implements EmptyConnections.Environment {
         return carriers.getLast();
     }
 
-    CloseJudge.Standing standing() {
-        return endpoint.judge().standing();
+    CloseJudge.Status status() {
+        return endpoint.judge().status();
     }
 
     void pass(int millis) {

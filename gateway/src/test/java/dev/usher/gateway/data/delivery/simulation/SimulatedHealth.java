@@ -76,7 +76,7 @@ final class SimulatedHealth {
         if (ejection != null
                 && world.time.nanos() - ejection.sinceNanos() > 500_000_000
                 && (ejection.udp() ? director.hasUdpPort() : director.accepts())
-                && endpoint.judge().standing().phase() != CloseJudge.Phase.FAILING) {
+                && endpoint.judge().status().phase() != CloseJudge.Phase.FAILING) {
             world.note("ejection ended", director);
             endpoint.endEjection(ejection);
         }

@@ -6,16 +6,17 @@ import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.Replay;
 import dev.usher.gateway.data.delivery.Replays;
 import dev.usher.gateway.data.delivery.SpoolReader;
 import dev.usher.gateway.data.delivery.SyslogReplay;
+import dev.usher.gateway.data.delivery.SyslogTransport;
 import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.syslog.SyslogFrameWriter;
+import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -77,7 +78,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
         return newReplay(new SpoolReader(
                 queue,
                 eventLoop,
-                Receipt.of(settings.protocol()),
+                SyslogUpstream.receiptOf(settings.protocol()),
                 origin -> selectors.of(!queue.name.equals("default") && process.routes.hasOwnRoute(origin.source()))));
     }
 
@@ -109,5 +110,10 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
     @Override
     public final long roundBytes() {
         return SimulatedSetup.WINDOW_BYTES;
+    }
+
+    @Override
+    public final SyslogTransport transport() {
+        return SyslogUpstream.transportOf(syslog());
     }
 }

@@ -90,7 +90,7 @@ final class SimulatedStream implements StreamSocket {
             }
         }
 
-        checkCompany();
+        checkSharing();
         data.release();
         int count = written.size();
         world.time.after(world.latencyMillis, () -> {
@@ -104,7 +104,7 @@ final class SimulatedStream implements StreamSocket {
         });
     }
 
-    private void checkCompany() {
+    private void checkSharing() {
         var odd = written.stream().filter(each -> !each.hasPriority).findAny().orElse(null);
         MessageAudit.require(
                 odd == null || written.stream().noneMatch(each -> each.hasPriority && each.device != odd.device),
@@ -125,7 +125,7 @@ final class SimulatedStream implements StreamSocket {
     @Override
     public void endOutput(Runnable then) {
         outputEnded = true;
-        closesLate = health.endpoint.judge().standing().manner() == CloseJudge.Manner.LATE;
+        closesLate = health.endpoint.judge().status().manner() == CloseJudge.Manner.LATE;
         world.time.after(world.latencyMillis, () -> {
             endArrived = true;
             toGateway(() -> endAcknowledged = true);
@@ -158,7 +158,7 @@ final class SimulatedStream implements StreamSocket {
             if (!inputEnded && !wasReset) {
                 health.doubt(message, false, false);
             }
-            if (health.endpoint.judge().standing().manner() == CloseJudge.Manner.ONE_AT_A_TIME) {
+            if (health.endpoint.judge().status().manner() == CloseJudge.Manner.ONE_AT_A_TIME) {
                 world.audit.allowLoss(message, GuaranteeException.SERIAL_DIRECTOR);
             }
         }
@@ -237,7 +237,7 @@ final class SimulatedStream implements StreamSocket {
         var closing = world.setup.traits().closing();
         long since = world.time.millis();
         lastReadMillis = since;
-        boolean knewTimeout = health.endpoint.judge().standing().askByNanos() < 5e9;
+        boolean knewTimeout = health.endpoint.judge().status().askByNanos() < 5e9;
         if (hasCollector
                 && (closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_5_S
                         || closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_2_S)) {

@@ -11,8 +11,8 @@ import dev.usher.gateway.data.delivery.ExportLanes;
 import dev.usher.gateway.data.delivery.LogExporter;
 import dev.usher.gateway.data.delivery.StreamSocket;
 import dev.usher.gateway.data.delivery.UnreadLedger;
-import dev.usher.gateway.data.delivery.UpstreamCallbacks;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Gives the syslog code simulated connections, timers and memory.
 record SimulatedUpstream(
         SimulatedProcess process, SyslogSettings settings, DirectorSelector directors, Executor eventLoop)
-        implements UpstreamCallbacks {
+        implements SyslogUpstream {
     /// Native memory and the detection of leaks would take most of the time. The process counts the bytes instead.
     private static final ByteBufAllocator HEAP = new AbstractByteBufAllocator() {
         @Override

@@ -84,8 +84,8 @@ class HungCollectorReturnTest {
 
     private final class JudgeInPhase implements CloseJudge {
         @Override
-        public Standing standing() {
-            return new Standing(phase, Manner.IN_ORDER, false, false, false, Long.MAX_VALUE);
+        public Status status() {
+            return new Status(phase, Manner.IN_ORDER, false, false, false, Long.MAX_VALUE);
         }
 
         @Override

@@ -260,7 +260,7 @@ class SyslogHoldCostIT extends HoldCheckScenario {
 
             long begin = time.nanos();
             await("the test is over", () -> time.nanos() - begin > 4e9);
-            assertThat(endpoint(gateway).judge().standing().manner()).isNotEqualTo(CloseJudge.Manner.ONE_AT_A_TIME);
+            assertThat(endpoint(gateway).judge().status().manner()).isNotEqualTo(CloseJudge.Manner.ONE_AT_A_TIME);
             gateway.dataPlane().cutAll().join();
         } finally {
             over.complete(null);

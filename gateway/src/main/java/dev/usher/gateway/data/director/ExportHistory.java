@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// What the answers of one endpoint to exports of syslog messages have shown. *Thread-safe:* all event loops share it.
-public final class ExportStanding {
+public final class ExportHistory {
     /// Half of what Loki takes at its defaults.
     public static final int BYTES_MAX = 2 << 20;
 

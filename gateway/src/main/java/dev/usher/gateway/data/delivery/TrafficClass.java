@@ -3,7 +3,7 @@ package dev.usher.gateway.data.delivery;
 /// With whose messages a batch may share a connection to its Director. *Immutable.*
 ///
 /// @param group tells apart the backlogs of a shared connection that keeps breaking; else 0
-record Company(Kind kind, boolean countsOctets, long group) {
+record TrafficClass(Kind kind, boolean countsOctets, long group) {
 
     enum Kind {
         QUIET(2),
@@ -29,8 +29,8 @@ record Company(Kind kind, boolean countsOctets, long group) {
         return kind == Kind.ALONE;
     }
 
-    /// Whether a connection that was chosen for this company may also carry a batch for `next`.
-    boolean admits(Company next) {
+    /// Whether a connection that was chosen for this traffic class may also carry a batch for `next`.
+    boolean admits(TrafficClass next) {
         boolean calmedDown =
                 (kind == Kind.BUSY || kind == Kind.UNUSUAL) && (next.kind == Kind.QUIET || next.kind == Kind.REPLAYED);
         return countsOctets == next.countsOctets && (kind == next.kind || isAlone() || calmedDown);

@@ -4,7 +4,7 @@ import dev.usher.gateway.core.config.listener.SyslogSettings;
 import java.time.Duration;
 
 /// Makes a [SyslogBacklog] leave a Director that takes too long. *Confined to one event loop.*
-record DirectorPatience(
+record StallTimeout(
         SyslogBacklog backlog,
         SyslogSettings settings,
         UpstreamCallbacks callbacks,
@@ -29,7 +29,7 @@ record DirectorPatience(
             failures.onTimeout();
             callbacks.onDirectorStalled(transfer.endpoint());
             backlog.leave(true, "it did not read its messages within messages.confirm_timeout");
-        } else if (spools && (stalledNanos >= CloseTimes.STALL_MAX || unsentNanos >= UNSENT_NANOS_MAX)) {
+        } else if (spools && (stalledNanos >= Transfer.STALL_NANOS_MAX || unsentNanos >= UNSENT_NANOS_MAX)) {
             backlog.leave(false, "it was too slow, so its messages were spooled");
             if (unsentNanos > 0
                     || backlog.directors().selectable().stream()

@@ -3,9 +3,10 @@ package dev.usher.gateway.data.delivery;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import java.time.Duration;
 
-/// Chooses the [Company] for each batch of one [SyslogBacklog], so that its messages neither delay nor harm those of
+/// Chooses the [TrafficClass] for each batch of one [SyslogBacklog], so that its messages neither delay nor harm those
+/// of
 /// another. *Confined to one event loop.*
-final class CompanyChoice {
+final class TrafficClassifier {
 
     /// The most that a backlog puts before the messages of quiet Devices, in a second.
     private static final long QUIET_BYTES_MAX = 64 << 10;
@@ -16,17 +17,13 @@ final class CompanyChoice {
     private static final long BUSY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// A sender keeps its company for this long, as each change needs a confirmation.
-    static final long MEMORY_NANOS = Duration.ofMinutes(1).toNanos();
+    /// A sender keeps its traffic class for this long, as each change needs a confirmation.
+    private static final long MEMORY_NANOS = Duration.ofMinutes(1).toNanos();
 
     /// The backlogs of a connection that keeps breaking are divided by four, at most so many times.
     private static final int DIVISIONS_MAX = 10;
 
-    /// The records of an export cannot disturb each other.
-    private static final Company ANY = new Company(Company.Kind.QUIET, false, 0);
-
     private final BacklogOwner owner;
-    private final boolean exports;
     private final boolean mayShare;
     private final long number;
     private long secondNanos;
@@ -40,9 +37,8 @@ final class CompanyChoice {
     private int sharedBreaks;
     private boolean harmful;
 
-    CompanyChoice(SyslogSettings settings, UpstreamCallbacks callbacks, BacklogOwner owner) {
+    TrafficClassifier(SyslogSettings settings, ConnectionCallbacks callbacks, BacklogOwner owner) {
         this.owner = owner;
-        this.exports = settings.exportsOtlp();
         this.mayShare = callbacks.mayShareConnections()
                 && switch (owner.feed()) {
                     case CONNECTION -> settings.letsDevicesShare();
@@ -60,10 +56,8 @@ final class CompanyChoice {
     }
 
     /// That of the first waiting batch; there must be one.
-    Company next(MessageQueue queue, long nowNanos) {
-        if (exports) {
-            return ANY;
-        }
+    TrafficClass next(MessageQueue queue, long nowNanos) {
+
         var batch = queue.next();
         if (nowNanos - secondNanos >= SECOND_NANOS) {
             secondNanos = nowNanos;
@@ -79,30 +73,32 @@ final class CompanyChoice {
         withPriorityNanos = batch.withoutPriority < batch.messages ? nowNanos : withPriorityNanos;
         // The first break is most likely the Director's own failure.
         long groups = 1L << (2 * Math.clamp(sharedBreaks - 1, 0, DIVISIONS_MAX));
-        var kind = queue.hasLongEvents ? Company.Kind.ALONE : kind(batch, nowNanos);
-        return new Company(kind, batch.countsOctets, groups - 1 + number % groups);
+        var kind = queue.hasLongEvents ? TrafficClass.Kind.ALONE : kind(batch, nowNanos);
+        return new TrafficClass(kind, batch.countsOctets, groups - 1 + number % groups);
     }
 
-    private Company.Kind kind(MessageBatch batch, long nowNanos) {
+    private TrafficClass.Kind kind(MessageBatch batch, long nowNanos) {
         if (!mayShare || harmful || batch.isSuspect() || sharedBreaks > DIVISIONS_MAX) {
-            return Company.Kind.ALONE;
+            return TrafficClass.Kind.ALONE;
         }
         var feed = owner.feed();
         if (nowNanos - withoutPriorityNanos < MEMORY_NANOS) {
             // A parser joins such a line only to a message that has a priority.
             boolean unmixed = nowNanos - withPriorityNanos >= MEMORY_NANOS;
-            return feed != BacklogOwner.Feed.CONNECTION && unmixed ? Company.Kind.WITHOUT_PRIORITY : Company.Kind.ALONE;
+            return feed != BacklogOwner.Feed.CONNECTION && unmixed
+                    ? TrafficClass.Kind.WITHOUT_PRIORITY
+                    : TrafficClass.Kind.ALONE;
         }
         if (nowNanos - fillingNanos < BUSY_NANOS) {
-            return Company.Kind.ALONE;
+            return TrafficClass.Kind.ALONE;
         }
         if (nowNanos - unusualNanos < MEMORY_NANOS) {
-            return Company.Kind.UNUSUAL;
+            return TrafficClass.Kind.UNUSUAL;
         }
         if (nowNanos - busyNanos < BUSY_NANOS) {
-            return Company.Kind.BUSY;
+            return TrafficClass.Kind.BUSY;
         }
-        return feed.isReplay() ? Company.Kind.REPLAYED : Company.Kind.QUIET;
+        return feed.isReplay() ? TrafficClass.Kind.REPLAYED : TrafficClass.Kind.QUIET;
     }
 
     void onWritten(MessageBatch batch) {

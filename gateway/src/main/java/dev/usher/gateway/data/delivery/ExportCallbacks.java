@@ -1,0 +1,10 @@
+package dev.usher.gateway.data.delivery;
+
+/// What exports need of the gateway. *Confined to one event loop.*
+public interface ExportCallbacks extends QueueCallbacks {
+
+    LogExporter exporter();
+
+    /// Those of the gateway.
+    ExportLanes exportLanes();
+}

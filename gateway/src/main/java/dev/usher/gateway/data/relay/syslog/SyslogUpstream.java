@@ -1,0 +1,32 @@
+package dev.usher.gateway.data.relay.syslog;
+
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.delivery.BacklogContext;
+import dev.usher.gateway.data.delivery.ConnectionCallbacks;
+import dev.usher.gateway.data.delivery.ExportCallbacks;
+import dev.usher.gateway.data.delivery.OtlpTransfers;
+import dev.usher.gateway.data.delivery.OtlpTransport;
+import dev.usher.gateway.data.delivery.Receipt;
+/// Callbacks for both transports of syslog, of which a listener's settings choose one. *Confined to one event loop.*
+import dev.usher.gateway.data.delivery.SyslogTransport;
+import dev.usher.gateway.data.delivery.TcpTransfers;
+import dev.usher.gateway.data.delivery.TcpTransport;
+import dev.usher.gateway.data.delivery.Transfers;
+
+public interface SyslogUpstream extends ConnectionCallbacks, ExportCallbacks {
+
+    static Receipt receiptOf(ListenerProtocol protocol) {
+        var syslog = protocol.syslog();
+        return syslog == null ? Receipt.ByHealthyTime.INSTANCE : transportOf(syslog);
+    }
+
+    static SyslogTransport transportOf(SyslogSettings settings) {
+        return settings.exportsOtlp() ? new OtlpTransport() : new TcpTransport(settings);
+    }
+
+    @Override
+    default Transfers newTransfers(BacklogContext backlog) {
+        return backlog.settings().exportsOtlp() ? new OtlpTransfers(backlog, this) : new TcpTransfers(backlog, this);
+    }
+}
