@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
 
     private static final String ROOT = "dev.usher.";
+    private static final String DELIVERY = "dev.usher.gateway.data.delivery";
     private static final String BAD_ROOT = "dev.usher.gateway.architecture.bad.";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -87,12 +88,35 @@ class ArchitectureTest {
 
     @Test
     void theDeliveryCoreHasNoSocketsFilesOrThreads() {
-        assertThat(CLASSES.getPackage("dev.usher.gateway.data.delivery").getClassDependenciesFromThisPackage())
+        assertThat(CLASSES.getPackage(DELIVERY).getClassDependenciesFromThisPackageTree())
+                .filteredOn(dependency ->
+                        !dependency.getOriginClass().getPackageName().endsWith(".spool"))
                 .map(dependency -> dependency.getTargetClass().getName())
                 .isNotEmpty()
                 .noneMatch(name -> name.matches(
                         "(io.netty.(channel|handler|util.concurrent)|java.net|java.nio.(channels|file)).*"))
                 .noneMatch(name -> name.matches("java.*(Thread|Executors|ExecutorService|Future).*"));
+    }
+
+    @Test
+    void noPartOfDeliveryKnowsAnotherWayOfDelivery() {
+        for (var way : List.of(".tcp", ".otlp", ".udp")) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(DELIVERY + "..")
+                    .and()
+                    .resideOutsideOfPackage(DELIVERY + way)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(DELIVERY + way)
+                    .check(CLASSES);
+        }
+        noClasses()
+                .that()
+                .resideInAPackage(DELIVERY + "..")
+                .should()
+                .accessTargetWhere(target(name("exportsOtlp")))
+                .check(CLASSES);
     }
 
     /// Most counters can be changed from nowhere else. These are the ones that other packages read.

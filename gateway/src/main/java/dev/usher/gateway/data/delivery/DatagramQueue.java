@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class DatagramQueue {
     /// Counted for each datagram, so that empty ones fill a queue too.
-    static final int OVERHEAD_BYTES = 16;
+    public static final int OVERHEAD_BYTES = 16;
 
     private static final int BATCH_BYTES = 64 << 10;
     private static final int[] NO_LENGTHS = {};
@@ -57,7 +57,7 @@ public final class DatagramQueue {
         return tail == head;
     }
 
-    int usedBytes() {
+    public int usedBytes() {
         return bytes.readableBytes() + size() * OVERHEAD_BYTES;
     }
 
@@ -87,7 +87,7 @@ public final class DatagramQueue {
     }
 
     /// To be called after each [#append], or after none.
-    void noteSender(IpAddress sender) {
+    public void noteSender(IpAddress sender) {
         if (senders.length < 2 * lengths.length) {
             senders = Arrays.copyOf(senders, 2 * lengths.length);
         }
@@ -95,7 +95,7 @@ public final class DatagramQueue {
         senders[2 * tail - 1] = sender.low();
     }
 
-    IpAddress sender(int index) {
+    public IpAddress sender(int index) {
         return new IpAddress(senders[2 * (head + index)], senders[2 * (head + index) + 1]);
     }
 
@@ -122,12 +122,12 @@ public final class DatagramQueue {
         }
     }
 
-    DatagramSource firstSource() {
+    public DatagramSource firstSource() {
         return sources[head];
     }
 
     /// How many of the first `countMax` datagrams make one batch: they have one source, and about 64 KiB at most.
-    int firstBatch(int countMax) {
+    public int firstBatch(int countMax) {
         int count = 0;
         for (int size = 0;
                 count < countMax && size < BATCH_BYTES && Objects.equals(sources[head + count], sources[head]);
@@ -138,7 +138,7 @@ public final class DatagramQueue {
     }
 
     /// @param count at most that of [#firstBatch]
-    SpoolBatch copyFirst(int count, long arrivalMillis) {
+    public SpoolBatch copyFirst(int count, long arrivalMillis) {
         var source = firstSource();
         int prefix = source.prefixBytes();
         int size = 0;

@@ -8,5 +8,5 @@ import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 /// @param sentBefore whether a Director may have got them already
 public record DatagramSource(SpoolOrigin origin, int prefixBytes, boolean sentBefore) {
     /// For datagrams that never enter a spool, so that forged sources keep no objects alive.
-    static final DatagramSource UNKNOWN = new DatagramSource(SpoolOrigin.NONE, 0, false);
+    public static final DatagramSource UNKNOWN = new DatagramSource(SpoolOrigin.NONE, 0, false);
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SpoolOverflow implements Overflow {
     /// How long messages wait in memory, whatever they wait for. With a periodic run and the spool's write, they are on
     /// disk within half a second.
-    static final long WAIT_NANOS = Duration.ofMillis(300).toNanos();
+    public static final long WAIT_NANOS = Duration.ofMillis(300).toNanos();
 
     private final RouteQueue queues;
     private final @Nullable IpAddress source;

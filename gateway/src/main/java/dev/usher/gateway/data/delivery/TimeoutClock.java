@@ -6,7 +6,7 @@ import java.time.Duration;
 /// run, as a gateway that is paused or starved of CPU cannot hear them. *Confined to one event loop.*
 public final class TimeoutClock {
     /// Twice the period of the event loop's periodic tasks.
-    static final long STEP_NANOS_MAX = Duration.ofMillis(200).toNanos();
+    public static final long STEP_NANOS_MAX = Duration.ofMillis(200).toNanos();
 
     private long lastTickNanos;
     private long elapsedNanos;

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /// What the gateway still has of the messages in one entry of the [UnreadLedger]. The default methods keep nothing.
 /// *Confined to one event loop.*
-interface UnreadCopies {
+public interface UnreadCopies {
     UnreadCopies NONE = new UnreadCopies() {};
 
     /// Called with datagrams that were just sent, the first `count` of `queue`.

@@ -24,7 +24,7 @@ public final class UnreadLedger {
     /// @param sender a route for datagrams; for syslog a listener, as each connection has a route of its own
     private record Key(EndpointHealth endpoint, Object sender) {}
 
-    enum State {
+    public enum State {
         IN_DOUBT,
         READ,
         FAILED
@@ -36,7 +36,7 @@ public final class UnreadLedger {
     }
 
     /// The result takes datagrams for as long as it is in doubt.
-    Entry ofDatagrams(
+    public Entry ofDatagrams(
             EndpointHealth endpoint,
             TrafficCounter accounting,
             DirectorSelector directors,
@@ -52,7 +52,7 @@ public final class UnreadLedger {
     }
 
     /// Adds syslog messages whose connection the Director has left open.
-    void add(
+    public void add(
             EndpointHealth endpoint,
             TrafficCounter accounting,
             DirectorSelector directors,
@@ -70,7 +70,7 @@ public final class UnreadLedger {
     }
 
     /// To be called before newer messages are spooled, or go to another Director.
-    void recallFromFailed() {
+    public void recallFromFailed() {
         recall(Entry::hasFailed);
     }
 
@@ -104,10 +104,10 @@ public final class UnreadLedger {
     }
 
     /// What one endpoint has got.
-    final class Entry {
-        final EndpointHealth endpoint;
-        final TrafficCounter accounting;
-        final UnreadCopies copies;
+    public final class Entry {
+        public final EndpointHealth endpoint;
+        public final TrafficCounter accounting;
+        public final UnreadCopies copies;
 
         /// The Directors that the endpoint is among, also after the route has turned to others.
         private final DirectorSelector peers;
@@ -135,16 +135,16 @@ public final class UnreadLedger {
             this.copies = copies;
         }
 
-        State state() {
+        public State state() {
             return state;
         }
 
         /// A clock that runs while the Director is healthy.
-        long step() {
+        public long step() {
             return step;
         }
 
-        void add(int messages, long nowNanos) {
+        public void add(int messages, long nowNanos) {
             recent.add(step, messages);
             lastSentNanos = nowNanos;
         }

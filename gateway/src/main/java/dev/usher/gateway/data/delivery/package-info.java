@@ -1,6 +1,6 @@
-/// Decides, for syslog and datagrams alike, where each batch is, in which order a source's batches leave, when a
-/// Director has confirmed or failed, and what the ledger says. Begin with [Backlog], [Overflow], [Receipt] and
-/// [Replay]. The relays give it sockets, timers and the time through interfaces, so that it can run in a simulation.
+/// What the ways of delivery (`tcp`, `otlp` and `udp`) share: where each batch is, when it goes to the `spool`, and
+/// when a Director has confirmed or failed. Begin with [Backlog], [Overflow] and [Receipt]. The relays give all these
+/// packages sockets, timers and the time through interfaces, so that they can run in a simulation.
 @NullMarked
 package dev.usher.gateway.data.delivery;
 

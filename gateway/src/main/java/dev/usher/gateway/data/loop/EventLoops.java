@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.loop;
 
-import dev.usher.gateway.data.delivery.DirectorConnections;
+import dev.usher.gateway.data.delivery.tcp.DirectorConnections;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.channel.EventLoop;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.delivery.Replay;
-import dev.usher.gateway.data.delivery.Replays;
-import dev.usher.gateway.data.delivery.SpoolReader;
+import dev.usher.gateway.data.delivery.replay.Replay;
+import dev.usher.gateway.data.delivery.replay.Replays;
+import dev.usher.gateway.data.delivery.replay.SpoolReader;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.director.DirectorRuntimeState;

@@ -7,7 +7,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.UpstreamCallbacks;
+import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;

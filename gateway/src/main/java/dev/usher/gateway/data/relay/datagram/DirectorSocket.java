@@ -2,9 +2,9 @@ package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.gateway.data.count.InFlightSlot;
-import dev.usher.gateway.data.delivery.DatagramOutlet;
 import dev.usher.gateway.data.delivery.DatagramQueue;
 import dev.usher.gateway.data.delivery.Receipt;
+import dev.usher.gateway.data.delivery.udp.DatagramOutlet;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.relay.datagram;
 
-import dev.usher.gateway.data.delivery.DatagramOutlet;
 import dev.usher.gateway.data.delivery.DatagramQueue;
 import dev.usher.gateway.data.delivery.DatagramSource;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.udp.DatagramOutlet;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.flow.DomainSequence;
 import dev.usher.gateway.data.relay.flow.TemplateCache;

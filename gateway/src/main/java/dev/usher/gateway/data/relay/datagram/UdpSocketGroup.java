@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.relay.datagram;
 
 import dev.usher.gateway.core.config.listener.CopyTarget;
-import dev.usher.gateway.data.delivery.BacklogPace;
-import dev.usher.gateway.data.delivery.SentDatagramBudget;
+import dev.usher.gateway.data.delivery.udp.BacklogPace;
+import dev.usher.gateway.data.delivery.udp.SentDatagramBudget;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

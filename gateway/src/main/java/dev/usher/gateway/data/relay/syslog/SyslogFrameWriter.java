@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
-import dev.usher.gateway.data.delivery.MessageQueue;
-import dev.usher.gateway.data.delivery.MessageShape;
-import dev.usher.gateway.data.delivery.SyslogReplay;
+import dev.usher.gateway.data.delivery.queue.MessageQueue;
+import dev.usher.gateway.data.delivery.queue.MessageShape;
+import dev.usher.gateway.data.delivery.replay.SyslogReplay;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings.Framing;
 import dev.usher.gateway.core.status.DetectedFraming;
-import dev.usher.gateway.data.delivery.LineEnds;
+import dev.usher.gateway.data.delivery.queue.LineEnds;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

@@ -4,7 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.queue.SyslogBacklogs;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import io.netty.buffer.ByteBuf;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.tap.TapEvent;
-import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.queue.SyslogBacklogs;
 import dev.usher.gateway.data.observability.TapPoint;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import io.netty.buffer.ByteBuf;

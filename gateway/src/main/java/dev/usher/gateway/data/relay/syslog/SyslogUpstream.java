@@ -2,17 +2,17 @@ package dev.usher.gateway.data.relay.syslog;
 
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
-import dev.usher.gateway.data.delivery.BacklogContext;
-import dev.usher.gateway.data.delivery.ConnectionCallbacks;
-import dev.usher.gateway.data.delivery.ExportCallbacks;
-import dev.usher.gateway.data.delivery.OtlpTransfers;
-import dev.usher.gateway.data.delivery.OtlpTransport;
 import dev.usher.gateway.data.delivery.Receipt;
 /// Callbacks for both transports of syslog, of which a listener's settings choose one. *Confined to one event loop.*
-import dev.usher.gateway.data.delivery.SyslogTransport;
-import dev.usher.gateway.data.delivery.TcpTransfers;
-import dev.usher.gateway.data.delivery.TcpTransport;
-import dev.usher.gateway.data.delivery.Transfers;
+import dev.usher.gateway.data.delivery.otlp.ExportCallbacks;
+import dev.usher.gateway.data.delivery.otlp.OtlpTransfers;
+import dev.usher.gateway.data.delivery.otlp.OtlpTransport;
+import dev.usher.gateway.data.delivery.queue.BacklogContext;
+import dev.usher.gateway.data.delivery.queue.SyslogTransport;
+import dev.usher.gateway.data.delivery.queue.Transfers;
+import dev.usher.gateway.data.delivery.tcp.ConnectionCallbacks;
+import dev.usher.gateway.data.delivery.tcp.TcpTransfers;
+import dev.usher.gateway.data.delivery.tcp.TcpTransport;
 
 public interface SyslogUpstream extends ConnectionCallbacks, ExportCallbacks {
 

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.tcp;
 
-import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.socket.ReadBatching;

@@ -23,7 +23,7 @@ final class BrokenRule extends ClassLoader {
     private final long result;
     private boolean applied;
 
-    /// @param method as in `delivery.Replay.rewind`
+    /// @param method as in `delivery.replay.Replay.rewind`
     /// @param result 0 also for `false`, and for a method that returns nothing
     BrokenRule(String method, long result) {
         super(BrokenRule.class.getClassLoader());

@@ -255,7 +255,7 @@ class CloseRulesTest {
             awaitAnswer,          0, rsyslogThatHangsIsEjectedBeforeASpool
             """)
     void eachTestFailsWithoutItsRule(String rule, long result, String test) throws ReflectiveOperationException {
-        assertThat(new BrokenRule("delivery.CloseMachine." + rule, result).failureOf(getClass(), test))
+        assertThat(new BrokenRule("delivery.tcp.CloseMachine." + rule, result).failureOf(getClass(), test))
                 .isInstanceOf(AssertionError.class);
     }
 

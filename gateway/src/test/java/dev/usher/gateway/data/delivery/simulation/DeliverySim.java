@@ -47,22 +47,22 @@ class DeliverySim {
     @Tag("simulations")
     @CsvSource(textBlock = """
             count.TrafficCounter.onSettled,           0, does not drain
-            delivery.DatagramBacklogs.countReceived,   0, the ledger does not balance
-            delivery.DatagramBacklogs.countDropped,    0, does not drain
-            delivery.DatagramBacklogs.hasRoom,         1, too much memory
+            delivery.udp.DatagramBacklogs.countReceived,   0, the ledger does not balance
+            delivery.udp.DatagramBacklogs.countDropped,    0, does not drain
+            delivery.udp.DatagramBacklogs.hasRoom,         1, too much memory
             delivery.Receipt$ByHealthyTime.hasFailed,  0, lost uncounted
             delivery.UnreadLedger$Entry.countLost,     0, lost uncounted
             delivery.UnreadLedger.recallUnlessHealthy, 0, lost uncounted
             delivery.SpoolOverflow.isBehind,           0, overtaken
             delivery.SpoolOverflow.mustSpool,          0, given up without a reason
             delivery.SpoolOverflow.rescue,             0, given up without a reason
-            delivery.DirectorConnection.addToWindow,   0, too many duplicates
-            delivery.SharedConnections$Lane.followsAnother, 0, overtaken
-            delivery.SyslogBacklog.isHeldUp,           0, waits only in memory
-            delivery.MessageShape.hasPriority,         1, shares a connection
-            delivery.CloseMachine.resetsNormally,      0, sent again without a reason
-            delivery.Replay.deleteSettled,             0, does not drain
-            delivery.Replay.rewind,                    0, lost uncounted
+            delivery.tcp.DirectorConnection.addToWindow,   0, too many duplicates
+            delivery.udp.SharedConnections$Lane.followsAnother, 0, overtaken
+            delivery.queue.SyslogBacklog.isHeldUp,           0, waits only in memory
+            delivery.queue.MessageShape.hasPriority,         1, shares a connection
+            delivery.tcp.CloseMachine.resetsNormally,      0, sent again without a reason
+            delivery.replay.Replay.deleteSettled,             0, does not drain
+            delivery.replay.Replay.rewind,                    0, lost uncounted
             delivery.spool.SpoolBatch.sentBefore,      0, duplicates are not counted
             delivery.spool.SpoolSync.start,            0, lost uncounted
             """)
@@ -74,12 +74,12 @@ class DeliverySim {
     @Tag("soak")
     @Tag("simulations")
     void findsThatTheCloseOfAProxyWithoutItsCollectorIsBelieved() throws ReflectiveOperationException {
-        assertFinds("delivery.CloseMachine.lacksMonitor", 0, "lost uncounted");
+        assertFinds("delivery.tcp.CloseMachine.lacksMonitor", 0, "lost uncounted");
     }
 
     @Test
     void findsThatTheUnreadDatagramsOfAFailedDirectorAreNotSpooled() throws ReflectiveOperationException {
-        assertFinds("delivery.SentDatagrams$OfDirector.sendAgain", 0, "given up without a reason");
+        assertFinds("delivery.udp.SentDatagrams$OfDirector.sendAgain", 0, "given up without a reason");
     }
 
     @Test

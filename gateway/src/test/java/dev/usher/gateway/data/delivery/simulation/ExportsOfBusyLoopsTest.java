@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.delivery.BacklogOwner;
-import dev.usher.gateway.data.delivery.MessageShape;
 import dev.usher.gateway.data.delivery.Overflow;
-import dev.usher.gateway.data.delivery.SyslogBacklogs;
+import dev.usher.gateway.data.delivery.queue.BacklogOwner;
+import dev.usher.gateway.data.delivery.queue.MessageShape;
+import dev.usher.gateway.data.delivery.queue.SyslogBacklogs;
 import dev.usher.gateway.data.delivery.simulation.SimulatedCollector.Condition;
 import java.util.Objects;
 import java.util.concurrent.Executor;

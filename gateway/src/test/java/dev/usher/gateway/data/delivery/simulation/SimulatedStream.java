@@ -1,7 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-import dev.usher.gateway.data.delivery.StreamSocket;
+import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.director.CloseJudge;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;

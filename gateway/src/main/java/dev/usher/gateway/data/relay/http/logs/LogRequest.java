@@ -4,7 +4,7 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.verdict.Trouble;
-import dev.usher.gateway.data.delivery.LogExporter;
+import dev.usher.gateway.data.delivery.otlp.LogExporter;
 import dev.usher.gateway.data.relay.http.exchange.AnswerWords;
 import dev.usher.gateway.data.relay.http.exchange.ClientConnectionContext;
 import dev.usher.gateway.data.relay.http.exchange.ExchangeSummary;

@@ -1,6 +1,6 @@
 package dev.usher.gateway.data.relay.http.logs;
 
-import dev.usher.gateway.data.delivery.LogExporter;
+import dev.usher.gateway.data.delivery.otlp.LogExporter;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,101 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.data.delivery.queue.MessageBatch;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/// Gathers the batches of one request, with a [LogExport] for each event loop that brings some, and starts those
+/// together. *Thread-safe:* guarded by the lock of its lane.
+final class ExportGroup {
+    /// So much waits no longer for other messages.
+    private static final int WORTHWHILE_BYTES = 512 << 10;
+
+    /// The lowest number that no other group of the lane had when this one began.
+    final int place;
+
+    private final ExportLanes.Lane lane;
+    private final Map<Executor, LogExport> exports = new LinkedHashMap<>();
+    private int gatheredBytes;
+    private int gatheredMessages;
+
+    /// The last turn of its lane that it waits for; null until it is due.
+    private @Nullable Long lastTurn;
+
+    private boolean started;
+    private volatile @Nullable Long sentNanos;
+
+    ExportGroup(ExportLanes.Lane lane, int place) {
+        this.place = place;
+        this.lane = lane;
+    }
+
+    /// Returns the export that has taken `batch`, or null if the group takes no more. It always takes a first batch.
+    @Nullable
+    LogExport add(ExportShare share, MessageBatch batch) {
+        synchronized (lane.lock) {
+            var endpoint = lane.key.endpoint();
+            int bytes = gatheredBytes + batch.bytes.readableBytes() + batch.messages * LogRecords.OVERHEAD_BYTES;
+            int messages = gatheredMessages + batch.messages;
+            if (started || gatheredBytes > 0 && !endpoint.exports.takes(bytes, messages, share.callbacks.nowNanos())) {
+                start();
+                return null;
+            }
+            gatheredBytes = bytes;
+            gatheredMessages = messages;
+
+            var export = exports.computeIfAbsent(share.eventLoop, _ -> new LogExport(endpoint, share.callbacks, this));
+            export.add(share, batch, bytes < WORTHWHILE_BYTES);
+            return export;
+        }
+    }
+
+    /// The caller holds the lock.
+    boolean takesBatches() {
+        return !started;
+    }
+
+    /// Called when one of its messages has waited long enough.
+    void onDue() {
+        synchronized (lane.lock) {
+            if (lastTurn == null) {
+                lastTurn = lane.lastTurnOfWaiting();
+            }
+            lane.advance();
+        }
+    }
+
+    /// The caller holds the lock.
+    void startIfDue() {
+        if (lastTurn != null && lane.isPast(lastTurn)) {
+            start();
+        }
+    }
+
+    private void start() {
+        if (!started) {
+            started = true;
+            var merged = exports.size() > 1 ? new MergedRequest(lane.key.endpoint(), place, exports.size()) : null;
+            exports.forEach((eventLoop, export) -> eventLoop.execute(() -> export.start(merged)));
+        }
+    }
+
+    void onSent(long nowNanos) {
+        sentNanos = nowNanos;
+    }
+
+    long stalledNanos(long nowNanos) {
+        var since = sentNanos;
+        return since == null ? 0 : nowNanos - since;
+    }
+
+    void onEnded(Executor eventLoop) {
+        synchronized (lane.lock) {
+            exports.remove(eventLoop);
+            if (exports.isEmpty()) {
+                lane.onEnded(this);
+            }
+        }
+    }
+}

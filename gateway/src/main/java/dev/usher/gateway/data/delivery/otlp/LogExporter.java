@@ -1,0 +1,60 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
+import dev.usher.gateway.data.director.EndpointHealth;
+import io.netty.buffer.ByteBuf;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What `director_protocol: otlp_http` needs of the gateway for one listener. *Confined to one event loop.*
+public interface LogExporter {
+
+    /// Those of the process.
+    ArrivalStamps stamps();
+
+    String listenerName();
+
+    /// Null unless a Device with this address is registered.
+    @Nullable
+    String deviceName(IpAddress source);
+
+    /// Sends an `ExportLogsServiceRequest`, and takes over `body`.
+    ///
+    /// @param place differs between the requests that a listener has at `endpoint` at one time, and is small
+    /// @param done called once in a later task, unless the request is cancelled before
+    Request send(DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done);
+
+    /// *Thread-safe.*
+    interface Request {
+        /// Whether the Director may have got it. After [#cancel] that does not become true any more.
+        boolean wasSent();
+
+        /// Whether a part of it is still in the gateway's process.
+        boolean isInProcess();
+
+        void cancel();
+    }
+
+    /// @param code that of a [Trouble], if the request was not accepted
+    /// @param waitMillis negative if the Director names no time
+    /// @param rejectedRecords those of a partial success
+    /// @param quote the Director's words, fit to be shown
+    record Answer(
+            ExchangeOutcome outcome,
+            String code,
+            long waitMillis,
+            long rejectedRecords,
+            @Nullable String quote) {
+        public static Answer ofGateway(RejectionCause cause) {
+            return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
+        }
+
+        Answer withRejected(long records) {
+            return new Answer(outcome, code, waitMillis, records, quote);
+        }
+    }
+}

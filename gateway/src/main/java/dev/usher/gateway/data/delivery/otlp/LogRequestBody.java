@@ -1,0 +1,117 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.queue.MessageBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Builds one `ExportLogsServiceRequest`, with a resource for each Device. It refers to its batches until it is
+/// written. *Not thread-safe.*
+final class LogRequestBody {
+    // Tags: a field's number and its wire type.
+    private static final int RESOURCE_LOGS = 0x0a;
+    private static final int RESOURCE = 0x0a;
+    private static final int ATTRIBUTE = 0x0a;
+    private static final int SCOPE_LOGS = 0x12;
+
+    private final String listener;
+    private final Function<IpAddress, @Nullable String> deviceNames;
+    private final Map<IpAddress, OfDevice> devices = new LinkedHashMap<>();
+
+    private static final class OfDevice {
+        final Map<String, byte[]> attributes = new LinkedHashMap<>();
+        final List<LogRecords.Message> messages = new ArrayList<>();
+        int attributeBytes;
+        int recordBytes;
+
+        void put(String key, @Nullable String value) {
+            if (value != null) {
+                var bytes = value.getBytes(UTF_8);
+                attributes.put(key, bytes);
+                attributeBytes += LogRecords.attributeBytes(key, bytes.length);
+            }
+        }
+
+        int size() {
+            return LogRecords.fieldBytes(attributeBytes) + LogRecords.fieldBytes(recordBytes);
+        }
+    }
+
+    LogRequestBody(String listener, Function<IpAddress, @Nullable String> deviceNames) {
+        this.listener = listener;
+        this.deviceNames = deviceNames;
+    }
+
+    /// @param sources gives the Device of the message with an index
+    void add(MessageBatch batch, IntFunction<IpAddress> sources) {
+        var in = batch.view();
+        boolean ascii = LogRecords.isAscii(in, 0, in.limit());
+        batch.forEachMessage((index, start, length) -> {
+            var device = devices.computeIfAbsent(sources.apply(index), this::newDevice);
+            var message =
+                    LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), batch.stamp + index, ascii);
+            device.messages.add(message);
+            device.recordBytes += message.size();
+        });
+    }
+
+    /// Many senders end a datagram or a counted message like a line.
+    private static int withoutLineEnd(ByteBuffer in, int start, int length) {
+        if (length < 2 || in.get(start + length - 1) != '\n') {
+            return length;
+        }
+        return length - (length > 2 && in.get(start + length - 2) == '\r' ? 2 : 1);
+    }
+
+    /// Loki indexes the two attributes of the service. With a stream for each Device, it takes the old messages of one
+    /// Device after the new ones of another.
+    private OfDevice newDevice(IpAddress source) {
+        var device = new OfDevice();
+        var address = source.toString();
+        device.put("service.name", listener);
+        device.put("service.instance.id", address);
+        device.put("client.address", address);
+        device.put("host.name", deviceNames.apply(source));
+        device.put("usher.listener", listener);
+        return device;
+    }
+
+    int size() {
+        return devices.values().stream()
+                .mapToInt(each -> LogRecords.fieldBytes(each.size()))
+                .sum();
+    }
+
+    /// Null if it has the messages of several Devices.
+    @Nullable
+    IpAddress onlySource() {
+        return devices.size() == 1 ? devices.keySet().iterator().next() : null;
+    }
+
+    ByteBuf write(ByteBufAllocator allocator) {
+        int size = size();
+        var body = allocator.directBuffer(size, size).writerIndex(size);
+        var out = body.nioBuffer().order(ByteOrder.LITTLE_ENDIAN);
+        for (var device : devices.values()) {
+            LogRecords.begin(out, RESOURCE_LOGS, device.size());
+            LogRecords.begin(out, RESOURCE, device.attributeBytes);
+            device.attributes.forEach((key, value) -> LogRecords.beginAttribute(
+                            out, ATTRIBUTE, key, LogRecords.STRING_VALUE, value.length)
+                    .put(value));
+            LogRecords.begin(out, SCOPE_LOGS, device.recordBytes);
+            device.messages.forEach(message -> message.writeTo(out));
+        }
+        return body;
+    }
+}

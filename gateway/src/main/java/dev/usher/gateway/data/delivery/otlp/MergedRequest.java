@@ -1,0 +1,144 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.director.EndpointHealth;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// One request with the bodies of several event loops: protobuf reads messages that stand end to end as one. The event
+/// loop that is ready last sends it, and each gets the answer. *Thread-safe.*
+final class MergedRequest {
+
+    private final EndpointHealth endpoint;
+    private final int place;
+
+    /// Those that still want the answer.
+    private final List<Part> parts = new ArrayList<>();
+
+    private int awaitedLoops;
+    private int bytes;
+    private volatile LogExporter.@Nullable Request request;
+    private long answeredNanos;
+    private boolean reported;
+
+    /// Whether it was answered or cancelled.
+    private volatile boolean ended;
+
+    MergedRequest(EndpointHealth endpoint, int place, int eventLoops) {
+        this.place = place;
+        this.endpoint = endpoint;
+        this.awaitedLoops = eventLoops;
+    }
+
+    /// Takes over `body`, as [LogExporter#send] does. Returns null instead if the request would be too large.
+    synchronized LogExporter.@Nullable Request add(
+            ExportCallbacks callbacks, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
+        if (bytes + body.readableBytes() > endpoint.exports.bytesMax(callbacks.nowNanos())) {
+            return null;
+        }
+        bytes += body.readableBytes();
+        parts.add(new Part(callbacks.eventLoop(), body, messages, done));
+        return parts.getLast();
+    }
+
+    /// To be called once by each event loop, whether it has added a body or not.
+    synchronized void onReady(ExportCallbacks callbacks, DirectorSelector directors) {
+        if (--awaitedLoops > 0 || parts.isEmpty()) {
+            return;
+        }
+        try {
+            var body = callbacks.allocator().directBuffer(bytes, bytes);
+            parts.forEach(part -> body.writeBytes(part.body));
+            request =
+                    callbacks.exporter().send(directors, endpoint, place, body, answer -> onAnswer(answer, callbacks));
+        } catch (RuntimeException | OutOfMemoryError error) {
+            onAnswer(LogExporter.Answer.ofGateway(callbacks.onInternalError(error)), callbacks);
+        } finally {
+            parts.forEach(part -> part.body.release());
+        }
+    }
+
+    /// A partial success does not say which records it has rejected, so they count for the first parts.
+    private synchronized void onAnswer(LogExporter.Answer answer, ExportCallbacks callbacks) {
+        ended = true;
+        answeredNanos = callbacks.nowNanos();
+        long rejected = answer.rejectedRecords();
+        for (var part : parts) {
+            var own = answer.withRejected(Math.min(rejected, part.messages));
+            rejected -= own.rejectedRecords();
+            part.eventLoop.execute(() -> part.onAnswer(own));
+        }
+    }
+
+    synchronized int bytes() {
+        return bytes;
+    }
+
+    synchronized long answeredNanos() {
+        return answeredNanos;
+    }
+
+    /// True for the first caller only, so that a refused request counts once.
+    synchronized boolean tryReport() {
+        boolean first = !reported;
+        reported = true;
+        return first;
+    }
+
+    private synchronized void remove(Part part) {
+        parts.remove(part);
+        if (awaitedLoops > 0) {
+            part.withdrawn = true;
+            part.body.release();
+        } else if (parts.isEmpty() && request != null) {
+            request.cancel();
+            ended = true;
+        }
+    }
+
+    /// The request as one event loop sees it.
+    private final class Part implements LogExporter.Request {
+        private final Executor eventLoop;
+        private final ByteBuf body;
+        private final int messages;
+        private final Consumer<LogExporter.Answer> done;
+        private boolean cancelled;
+        private boolean withdrawn;
+
+        Part(Executor eventLoop, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
+            this.eventLoop = eventLoop;
+            this.body = body;
+            this.messages = messages;
+            this.done = done;
+        }
+
+        private void onAnswer(LogExporter.Answer answer) {
+            if (!cancelled) {
+                done.accept(answer);
+            }
+        }
+
+        /// A request that goes on for the other event loops may still be sent.
+        @Override
+        public boolean wasSent() {
+            return !withdrawn && (!ended || request != null && request.wasSent());
+        }
+
+        @Override
+        public boolean isInProcess() {
+            return request == null || request.isInProcess();
+        }
+
+        @Override
+        public void cancel() {
+            if (!cancelled) {
+                cancelled = true;
+                remove(this);
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.count.TrafficCounter;
+/// What a [SyslogBacklog] shares with its [Transfers].
+
+public record BacklogContext(
+        SyslogSettings settings, TrafficCounter accounting, BacklogOwner owner, FailedAttempts failures) {}

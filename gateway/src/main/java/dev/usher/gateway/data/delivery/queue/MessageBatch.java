@@ -1,0 +1,224 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Whole messages in one framing, and what has happened to them. *Confined to one event loop.*
+public final class MessageBatch {
+
+    /// After so many broken connections a batch is suspect, and after so many it is given up.
+    public static final int BREAKS_OF_SUSPECT = 2;
+
+    public static final int BREAKS_MAX = 4;
+
+    /// The lines of an event enlarge a batch up to this size.
+    static final int GROWN_BYTES_MAX = 128 << 10;
+
+    /// About what the objects of a batch take, so that tiny messages cannot hold more memory than is counted.
+    private static final int OVERHEAD_BYTES = 192;
+
+    public final ByteBuf bytes;
+    public final boolean countsOctets;
+
+    /// Whether a Director may have got it before it was spooled.
+    final boolean sentBefore;
+
+    public final long arrivalNanos;
+
+    /// Its arrival by its queue's `SteadyClock`, which [SpoolTimes] may raise when it first leaves its queue.
+    long arrivalMillis;
+
+    /// Since when it has been neither with a Director nor on disk.
+    long waitingNanos;
+
+    /// Where the notes of its [BatchOrigins] begin.
+    public int notesStart;
+
+    public int messages;
+
+    /// The bits of the [MessageShape]s of its messages.
+    public int shapes;
+
+    public int withoutPriority;
+    /// Whether it waits for further lines of its [OpenEvent].
+    public boolean held;
+
+    /// Whether it was enlarged for such lines.
+    boolean hasGrown;
+
+    /// Whether its first line belongs to an event of the batch before it.
+    boolean continuesEvent;
+
+    /// Whether it was given to a [Transfer].
+    public boolean written;
+
+    /// Whether a Director may have it.
+    boolean reached;
+
+    /// Whether its next arrival at a Director is counted as a duplicate already.
+    boolean repeatCounted;
+
+    /// For OTLP: the time of its first message in nanoseconds since the epoch. Each further one has the next.
+    public long stamp;
+
+    /// No more messages than these may be added.
+    public int messagesMax = Integer.MAX_VALUE;
+
+    /// For OTLP; null until it is one message that was sent alone.
+    public @Nullable Suspicion suspicion;
+
+    private @Nullable Long firstErrorNanos;
+
+    /// How many Directors closed their connection while they had it.
+    public int brokenConnections;
+
+    /// Suspects of different parts share no connection.
+    public long part;
+
+    /// Whether the Director to which it was last written had taken other messages since it broke a connection.
+    public boolean onTrial;
+
+    /// One message with its framing.
+    ///
+    /// @param noteIndex where the [BatchOrigins] have noted its source
+    public record Frame(MessageBatch batch, int start, int end, int noteIndex, MessageShape shape) {}
+
+    public MessageBatch(
+            ByteBuf bytes, boolean countsOctets, boolean sentBefore, long arrivalNanos, long arrivalMillis) {
+        this.bytes = bytes;
+        this.countsOctets = countsOctets;
+        this.sentBefore = sentBefore;
+        this.reached = sentBefore;
+        this.arrivalNanos = arrivalNanos;
+        this.arrivalMillis = arrivalMillis;
+        this.waitingNanos = arrivalNanos;
+        this.notesStart = bytes.capacity();
+    }
+
+    public int size() {
+        return bytes.capacity() + OVERHEAD_BYTES;
+    }
+
+    /// Makes room for `neededBytes` if its limit allows that, and returns by how much it has grown. It must have no
+    /// notes.
+    int grow(int neededBytes) {
+        if (neededBytes <= bytes.writableBytes() || neededBytes > bytes.maxWritableBytes()) {
+            return 0;
+        }
+        int before = bytes.capacity();
+        bytes.capacity(Math.min(bytes.maxCapacity(), bytes.writerIndex() + neededBytes + before / 4));
+        notesStart = bytes.capacity();
+        hasGrown = true;
+        return notesStart - before;
+    }
+
+    SpoolBatch.Kind kind() {
+        return countsOctets ? SpoolBatch.Kind.OCTET_COUNTED : SpoolBatch.Kind.LINES;
+    }
+
+    void count(MessageShape shape) {
+        shapes |= shape.bit();
+        withoutPriority += shape.hasPriority() ? 0 : 1;
+    }
+
+    public boolean isUsual() {
+        return (shapes & ~MessageShape.USUAL.bit()) == 0;
+    }
+
+    public boolean isSuspect() {
+        return brokenConnections >= BREAKS_OF_SUSPECT;
+    }
+
+    /// Whether it may be given up if one more connection breaks with it.
+    public boolean isLastAttempt() {
+        return brokenConnections == BREAKS_MAX - 1;
+    }
+
+    /// Returns for how long Directors have answered it with internal errors.
+    public long onInternalError(long nowNanos) {
+        firstErrorNanos = firstErrorNanos == null ? nowNanos : firstErrorNanos;
+        return nowNanos - firstErrorNanos;
+    }
+
+    public interface Visitor {
+        /// Gets the place of a message without its framing.
+        void visit(int index, int start, int length);
+    }
+
+    /// Its messages with their framing.
+    public ByteBuffer view() {
+        return bytes.nioBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public void forEachMessage(Visitor visitor) {
+        var in = view();
+        int start = 0;
+        for (int index = 0; index < messages; index++) {
+            int length = 0;
+            if (countsOctets) {
+                for (int digit = in.get(start++); digit != ' '; digit = in.get(start++)) {
+                    length = 10 * length + digit - '0';
+                }
+            } else {
+                length = LineEnds.find(in, start, '\n') - start;
+            }
+            visitor.visit(index, start, length);
+            start += countsOctets ? length : length + 1;
+        }
+    }
+
+    int noteIndex(int index, int noteBytes) {
+        return bytes.capacity() - (index + 1) * noteBytes;
+    }
+
+    public List<Frame> frames(int noteBytes) {
+        var frames = new ArrayList<Frame>();
+        forEachMessage((index, start, length) -> frames.add(new Frame(
+                this,
+                frames.isEmpty() ? 0 : frames.getLast().end,
+                start + length + (countsOctets ? 0 : 1),
+                noteIndex(index, noteBytes),
+                MessageShape.of(bytes, start, length))));
+        return frames;
+    }
+
+    /// A copy of the messages from index `from` to before `to`, with the same times and history.
+    MessageBatch piece(int from, int to, int noteBytes, ByteBufAllocator allocator) {
+        var piece = of(frames(noteBytes).subList(from, to), noteBytes, allocator);
+        piece.reached = reached;
+        piece.repeatCounted = repeatCounted;
+        piece.stamp = stamp + from;
+        piece.firstErrorNanos = firstErrorNanos;
+        return piece;
+    }
+
+    /// A batch that was written before, with copies of `frames`, which are in order and have one framing.
+    public static MessageBatch of(List<Frame> frames, int noteBytes, ByteBufAllocator allocator) {
+        int capacity = frames.stream()
+                .mapToInt(each -> each.end - each.start + noteBytes)
+                .sum();
+        var first = frames.getFirst().batch;
+        var batch = new MessageBatch(
+                allocator.directBuffer(capacity, capacity),
+                first.countsOctets,
+                true,
+                first.arrivalNanos,
+                first.arrivalMillis);
+        for (var frame : frames) {
+            batch.notesStart -= noteBytes;
+            batch.bytes
+                    .writeBytes(frame.batch.bytes, frame.start, frame.end - frame.start)
+                    .setBytes(batch.notesStart, frame.batch.bytes, frame.noteIndex, noteBytes);
+            batch.count(frame.shape);
+        }
+        batch.messages = frames.size();
+        batch.written = true;
+        return batch;
+    }
+}

@@ -1,0 +1,485 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import dev.usher.foundation.time.SteadyClock;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import io.netty.buffer.ByteBuf;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The messages of one [SyslogBacklog], from their arrival until a Director has confirmed them.
+///
+/// They are kept in batches of whole messages, which pass in order through three states: waiting, unconfirmed (written
+/// to the current connection), and among the [PendingReceipts]. A batch is what one read of the Device brought.
+/// *Confined to one event loop.*
+public final class MessageQueue {
+    private static final int BATCH_BYTES_MAX = 64 << 10;
+
+    public final TrafficCounter accounting;
+
+    /// Null unless the messages go by OTLP.
+    private final @Nullable ArrivalStamps stamps;
+
+    private final QueueCallbacks callbacks;
+
+    private final BatchOrigins origins;
+    private final @Nullable IpAddress source;
+    private final Batches waiting = new Batches();
+    private final Batches unconfirmed = new Batches();
+    private final SpoolTimes times = new SpoolTimes();
+    private final SteadyClock clock;
+
+    public long appendedWithoutPriority;
+
+    /// Whether the messages that are appended now are further lines of an [OpenEvent].
+    public boolean continuesEvent;
+
+    /// Whether an event may go on after its batch has left.
+    public boolean hasLongEvents;
+
+    /// The size of the waiting batches that were never written.
+    private long newBytes;
+
+    /// Whether the messages that are appended now may have reached a Director before they were spooled.
+    private boolean sentBefore;
+
+    /// For OTLP: the time of the next message that is appended from the spool; else 0.
+    private long replayedStamp;
+
+    /// What has happened to a batch before.
+    public enum History {
+        NEW,
+        /// It was written to a Director.
+        RESENT,
+        /// It may be what breaks connections, so it is written only to a Director that is known to work.
+        SUSPECT
+    }
+
+    /// Batches in order, and the memory that they take.
+    public static final class Batches {
+        private final ArrayDeque<MessageBatch> list = new ArrayDeque<>(4);
+        private long size;
+
+        /// With `resend: off`, the messages that were released and may still lie unread: at least those in the last
+        /// window of bytes, at most those in the last two.
+        private long released;
+
+        private long releasedInWindow;
+        private long bytesInWindow;
+
+        public long bytes() {
+            return size;
+        }
+
+        private void addLast(MessageBatch batch) {
+            list.addLast(batch);
+            size += batch.size();
+        }
+
+        private MessageBatch removeFirst() {
+            size -= list.getFirst().size();
+            return list.removeFirst();
+        }
+
+        private MessageBatch remove(MessageBatch batch) {
+            list.remove(batch);
+            size -= batch.size();
+            return batch;
+        }
+
+        private void replace(MessageBatch batch, List<MessageBatch> pieces) {
+            var front = new Batches();
+            for (var next = removeFirst(); !next.equals(batch); next = removeFirst()) {
+                front.addLast(next);
+            }
+            pieces.forEach(front::addLast);
+            front.prependTo(this);
+        }
+
+        long messages() {
+            long messages = 0;
+            for (var batch : list) {
+                messages += batch.messages;
+            }
+            return messages;
+        }
+
+        public Stream<MessageBatch> stream() {
+            return list.stream();
+        }
+
+        boolean hasLastAttempt() {
+            return list.stream().anyMatch(MessageBatch::isLastAttempt);
+        }
+
+        /// The earlier of `nanos` and the arrival of each batch.
+        long earliestArrival(long nanos) {
+            long earliest = nanos;
+            for (var batch : list) {
+                earliest = batch.arrivalNanos - earliest < 0 ? batch.arrivalNanos : earliest;
+            }
+            return earliest;
+        }
+
+        /// Moves all batches to the beginning of `other`.
+        private void prependTo(Batches other) {
+            while (!list.isEmpty()) {
+                other.list.addFirst(list.removeLast());
+            }
+            other.size += size;
+            size = 0;
+        }
+    }
+
+    public MessageQueue(
+            QueueCallbacks callbacks, TrafficCounter accounting, BacklogOwner owner, @Nullable ArrivalStamps stamps) {
+        this.stamps = stamps;
+        this.callbacks = callbacks;
+        this.clock = new SteadyClock(callbacks);
+        this.accounting = accounting;
+        this.origins = owner.origins();
+        this.source = owner.source();
+    }
+
+    /// Adds messages; the caller appends them, with their framing, to the buffer that is returned.
+    ///
+    /// @param expectedBytes about how much is going to be added with this read, from this message on
+    public ByteBuf append(int messages, int messageBytes, int expectedBytes, boolean countsOctets) {
+        int neededBytes = messageBytes + origins.noteBytes();
+        var batch = lastUnwritten();
+        int grownBytes = continuesEvent && batch != null ? batch.grow(neededBytes) : 0;
+        if (grownBytes > 0) {
+            waiting.size += grownBytes;
+            newBytes += grownBytes;
+            callbacks.addBufferedBytes(grownBytes);
+        }
+        if (batch == null
+                || batch.messages >= batch.messagesMax
+                || batch.notesStart - batch.bytes.writerIndex() < neededBytes
+                || batch.countsOctets != countsOctets
+                || batch.sentBefore != sentBefore) {
+            int capacity = Math.max(
+                    neededBytes,
+                    Math.min(
+                            expectedBytes,
+                            stamps == null
+                                    ? BATCH_BYTES_MAX
+                                    : (int) Math.min(BATCH_BYTES_MAX, (long) neededBytes * ArrivalStamps.RANGE)));
+            long nowNanos = callbacks.nowNanos();
+            batch = new MessageBatch(
+                    callbacks.allocator().directBuffer(capacity, Math.max(capacity, MessageBatch.GROWN_BYTES_MAX)),
+                    countsOctets,
+                    sentBefore,
+                    nowNanos,
+                    clock.millis(nowNanos));
+            batch.continuesEvent = continuesEvent;
+            if (replayedStamp != 0) {
+                batch.stamp = replayedStamp;
+            } else if (stamps != null) {
+                batch.messagesMax = Math.min(capacity, ArrivalStamps.RANGE);
+                long steppedMillis = clock.steppedMillis();
+                batch.stamp = stamps.ofLive(batch.arrivalMillis + steppedMillis, batch.messagesMax);
+                batch.arrivalMillis = batch.stamp / ArrivalStamps.MILLISECOND - steppedMillis;
+            }
+            waiting.addLast(batch);
+            newBytes += batch.size();
+            callbacks.addBufferedBytes(batch.size());
+        }
+        batch.messages += messages;
+        replayedStamp += replayedStamp == 0 ? 0 : messages;
+        batch.notesStart -= origins.noteBytes();
+        origins.note(batch.bytes, batch.notesStart);
+        return batch.bytes;
+    }
+
+    /// The batch with the latest message; null if that was written or spooled.
+    public @Nullable MessageBatch lastUnwritten() {
+        var last = waiting.list.peekLast();
+        return last == null || last.written ? null : last;
+    }
+
+    /// Notes the shape of a message that was just appended.
+    public void onAppended(MessageShape shape) {
+        waiting.list.getLast().count(shape);
+        appendedWithoutPriority += shape.hasPriority() ? 0 : 1;
+    }
+
+    /// The first waiting batch; there must be one.
+    public MessageBatch next() {
+        return waiting.list.getFirst();
+    }
+
+    /// To be called before the messages of `spooled` are appended.
+    public void beginReplayed(SpoolBatch spooled) {
+        sentBefore = spooled.sentBefore();
+        endBatch();
+        replayedStamp = stamps == null ? 0 : stamps.ofReplayed(spooled.arrivalMillis(), spooled.messages());
+    }
+
+    /// Gives the next message a time of its own, if messages have times.
+    void endBatch() {
+        if (stamps != null && waiting.size > 0) {
+            waiting.list.getLast().messagesMax = 0;
+        }
+    }
+
+    /// Moves the first waiting batch to `queue`.
+    void spoolFirst(BiConsumer<SpoolBatch, Runnable> queue) {
+        var batch = removeWaiting();
+        callbacks.addBufferedBytes(-batch.size());
+        times.onSpooled(batch);
+        origins.spool(
+                new BatchOrigins.Spilled(
+                        batch.bytes,
+                        batch.notesStart,
+                        batch.messages,
+                        batch.kind(),
+                        batch.reached,
+                        clock.toEpochMillis(batch.arrivalMillis)),
+                queue);
+    }
+
+    private MessageBatch removeWaiting() {
+        var batch = waiting.removeFirst();
+        newBytes -= batch.written ? 0 : batch.size();
+        return batch;
+    }
+
+    public long newBytes() {
+        return newBytes;
+    }
+
+    /// Forgets, without counting them, waiting messages that the spool still has.
+    void forgetUndelivered() {
+        releaseAll(waiting);
+        newBytes = 0;
+    }
+
+    public long waitingBytes() {
+        return waiting.size;
+    }
+
+    long unconfirmedBytes() {
+        return unconfirmed.size;
+    }
+
+    /// That of the next batch; `NEW` if none waits.
+    public History nextHistory() {
+        var next = waiting.list.peekFirst();
+        if (next == null || !next.written) {
+            return History.NEW;
+        }
+        return next.isSuspect() ? History.SUSPECT : History.RESENT;
+    }
+
+    /// Whether the next batch may be given up if one more connection breaks with it.
+    public boolean isLastAttempt() {
+        return waiting.size > 0 && next().isLastAttempt();
+    }
+
+    boolean hasOnlyLastAttempts() {
+        return waiting.list.stream().allMatch(MessageBatch::isLastAttempt);
+    }
+
+    /// Moves the first batch that is not before its last attempt to the front, and returns whether there is one.
+    public boolean letAnotherPass() {
+        for (var batches = waiting.list.iterator(); batches.hasNext(); ) {
+            var batch = batches.next();
+            if (!batch.isLastAttempt()) {
+                batches.remove();
+                batch.waitingNanos = waiting.list.isEmpty() ? batch.waitingNanos : next().waitingNanos;
+                waiting.list.addFirst(batch);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The earlier of `nanos` and the arrival of each batch that waits or is unconfirmed.
+    long earliestArrival(long nanos) {
+        return waiting.earliestArrival(unconfirmed.earliestArrival(nanos));
+    }
+
+    /// Notes that the first waiting batch was written; it is unconfirmed from now on.
+    public void onWritten() {
+        var batch = removeWaiting();
+        times.onWritten(batch);
+        unconfirmed.addLast(batch);
+        batch.written = true;
+    }
+
+    /// To be called as `batch` is sent. However often a Director refuses it then, it counts as one duplicate.
+    public void countRepeat(MessageBatch batch, DirectorRuntimeState director) {
+        if (batch.reached && !batch.repeatCounted) {
+            accounting.onWritten(director, batch.messages, true);
+            batch.repeatCounted = true;
+        }
+    }
+
+    /// Notes that `director` may have `batch`.
+    public void onReached(MessageBatch batch, DirectorRuntimeState director) {
+        accounting.onWritten(director, batch.reached ? 0 : batch.messages, false);
+        batch.reached = true;
+        batch.repeatCounted = false;
+    }
+
+    /// Removes an unconfirmed batch that `director` has accepted, except for `rejected` messages that are counted.
+    public void onAccepted(MessageBatch batch, int rejected, DirectorRuntimeState director) {
+        accounting.onWritten(director, batch.reached ? 0 : batch.messages - rejected, false);
+        accounting.onSettled(batch.messages - rejected);
+        callbacks.onMessagesLost(rejected, "their Director has rejected a part of an export");
+        release(unconfirmed.remove(batch));
+    }
+
+    /// Gives up an unconfirmed batch of one message.
+    public void onRejected(MessageBatch batch, TrafficCounter.Answered cause) {
+        accounting.onRejected(cause, 1, sourceOf(batch, 0), batch.reached);
+        callbacks.onMessagesLost(release(unconfirmed.remove(batch)), "their Director rejects them, and accepts others");
+    }
+
+    /// Replaces an unconfirmed batch by one with its first `messages`, and one with the rest.
+    public List<MessageBatch> split(MessageBatch batch, int messages) {
+        var first = batch.piece(0, messages, origins.noteBytes(), callbacks.allocator());
+        List<MessageBatch> pieces;
+        try {
+            pieces = List.of(first, batch.piece(messages, batch.messages, origins.noteBytes(), callbacks.allocator()));
+        } catch (OutOfMemoryError error) {
+            first.bytes.release();
+            throw error;
+        }
+        unconfirmed.replace(batch, pieces);
+        pieces.forEach(piece -> callbacks.addBufferedBytes(piece.size()));
+        release(batch);
+        return pieces;
+    }
+
+    /// Null if it is not known.
+    public @Nullable IpAddress sourceOf(MessageBatch batch, int index) {
+        return source != null ? source : origins.sourceAt(batch.bytes, batch.noteIndex(index, origins.noteBytes()));
+    }
+
+    /// Removes what was written, as its connection has ended. It has to be given to [#forget] or [#resend].
+    Batches takeUnconfirmed() {
+        var taken = new Batches();
+        unconfirmed.prependTo(taken);
+        taken.released = unconfirmed.released;
+        unconfirmed.released = 0;
+        unconfirmed.releasedInWindow = 0;
+        unconfirmed.bytesInWindow = 0;
+        return taken;
+    }
+
+    /// Leaves `batches` to their Director.
+    ///
+    /// @return how many messages they had
+    long forget(Batches batches) {
+        accounting.onSettled(batches.messages());
+        return releaseAll(batches) + batches.released;
+    }
+
+    /// For `resend: off`: leaves what was just written to its Director, and keeps only the number of its messages.
+    void releaseWritten(int bytes, int windowBytes) {
+        if (unconfirmed.bytesInWindow >= windowBytes) {
+            unconfirmed.released = unconfirmed.releasedInWindow;
+            unconfirmed.releasedInWindow = 0;
+            unconfirmed.bytesInWindow = 0;
+        }
+        long messages = releaseAll(unconfirmed);
+        accounting.onSettled(messages);
+        unconfirmed.released += messages;
+        unconfirmed.releasedInWindow += messages;
+        unconfirmed.bytesInWindow += bytes;
+    }
+
+    /// Lets `batches` wait again, before the messages that are waiting already.
+    void resend(Batches batches) {
+        long waitingNanos = waiting.size > 0 ? next().waitingNanos : callbacks.nowNanos();
+        // A batch that was refused has been in memory alone all the time.
+        for (var batch : batches.list.reversed()) {
+            boolean refused = !batch.reached || batch.repeatCounted;
+            waitingNanos = refused && batch.waitingNanos - waitingNanos < 0 ? batch.waitingNanos : waitingNanos;
+            batch.waitingNanos = waitingNanos;
+        }
+        batches.prependTo(waiting);
+        accounting.onPossiblyLost(batches.released, source);
+        callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");
+    }
+
+    /// Records that a connection has broken with `batches`, and gives up those for which that has happened too often.
+    ///
+    /// @return how many messages were given up
+    public long recordBrokenConnection(Batches batches) {
+        long lost = 0;
+        for (int i = batches.list.size(); i > 0; i--) {
+            var batch = batches.removeFirst();
+            if (batch.isLastAttempt() && batch.onTrial) {
+                lost += giveUp(batch);
+            } else {
+                batch.brokenConnections = Math.min(batch.brokenConnections + 1, MessageBatch.BREAKS_MAX - 1);
+                batches.addLast(batch);
+            }
+        }
+
+        return lost;
+    }
+
+    /// Puts `parts`, which have the same messages, in the place of `batches`.
+    public void replace(Batches batches, List<MessageBatch> parts) {
+        releaseAll(batches);
+        parts.forEach(batches::addLast);
+        callbacks.addBufferedBytes(batches.size);
+    }
+
+    /// Gives up and reports the waiting messages of at least that age, and returns how many they were.
+    long discard(Duration age) {
+        long lost = 0;
+        while (waiting.size > 0 && callbacks.nowNanos() - next().arrivalNanos >= age.toNanos()) {
+            lost += giveUp(removeWaiting());
+        }
+        callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");
+        return lost;
+    }
+
+    /// Counts the messages of `batch` as lost for their senders, and returns their number.
+    private int giveUp(MessageBatch batch) {
+        accounting.onSettled(batch.reached ? batch.messages : 0);
+        if (origins.noteBytes() == 0) {
+            countLost(batch, batch.messages, source);
+        } else {
+            for (int i = 0; i < batch.messages; i++) {
+                countLost(batch, 1, sourceOf(batch, i));
+            }
+        }
+        return release(batch);
+    }
+
+    private void countLost(MessageBatch batch, int messages, @Nullable IpAddress sender) {
+        if (batch.reached) {
+            accounting.onPossiblyLost(messages, sender);
+        } else {
+            accounting.onDropped(Trouble.GIVEN_UP, messages, sender);
+        }
+    }
+
+    private long releaseAll(Batches batches) {
+        long messages = 0;
+        while (batches.size > 0) {
+            messages += release(batches.removeFirst());
+        }
+        return messages;
+    }
+
+    /// Returns the number of its messages.
+    private int release(MessageBatch batch) {
+        callbacks.addBufferedBytes(-batch.size());
+        batch.bytes.release();
+        return batch.messages;
+    }
+}

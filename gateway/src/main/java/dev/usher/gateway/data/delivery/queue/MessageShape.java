@@ -1,0 +1,56 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import io.netty.buffer.ByteBuf;
+
+/// How a message could disturb the parser of a Director.
+public enum MessageShape {
+    USUAL,
+    /// syslog-ng closes the connection at its `log-msg-size`, which older versions set to 8 KiB.
+    LONG,
+    /// Fluent Bit resets the connection.
+    VERY_LONG,
+    /// The gateway has put a priority before it, but it is no syslog message.
+    PREFIXED,
+    /// Alloy joins such a line to the message before it, or closes the connection.
+    WITHOUT_PRIORITY,
+    /// It has no priority either. rsyslog and VictoriaLogs take the digits for a length.
+    DIGIT_FIRST;
+
+    private static final int USUAL_BYTES_MAX = 8 << 10;
+    private static final int LONG_BYTES_MAX = 31_000;
+
+    /// That of a message without its framing. It runs for each message, so it reads the priority in one access.
+    public static MessageShape of(ByteBuf in, int start, int length) {
+        if (length < Integer.BYTES) {
+            return length > 0 && isDigit(in.getByte(start)) ? DIGIT_FIRST : WITHOUT_PRIORITY;
+        }
+        int head = in.getInt(start);
+        if (head >>> 24 != '<' || !isDigit(head >>> 16)) {
+            return isDigit(head >>> 24) ? DIGIT_FIRST : WITHOUT_PRIORITY;
+        }
+        boolean closed = (byte) (head >>> 8) == '>'
+                || isDigit(head >>> 8)
+                        && ((byte) head == '>'
+                                || isDigit(head) && length > Integer.BYTES && in.getByte(start + Integer.BYTES) == '>');
+        if (!closed) {
+            return WITHOUT_PRIORITY;
+        }
+        if (length <= USUAL_BYTES_MAX) {
+            return USUAL;
+        }
+        return length <= LONG_BYTES_MAX ? LONG : VERY_LONG;
+    }
+
+    public boolean hasPriority() {
+        return this != WITHOUT_PRIORITY && this != DIGIT_FIRST;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // It is never stored.
+    int bit() {
+        return 1 << ordinal();
+    }
+
+    private static boolean isDigit(int lowestByte) {
+        return (byte) lowestByte >= '0' && (byte) lowestByte <= '9';
+    }
+}

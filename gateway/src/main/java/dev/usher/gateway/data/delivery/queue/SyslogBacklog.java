@@ -1,0 +1,480 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.Backlog;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.Overflow;
+import dev.usher.gateway.data.delivery.SpoolOverflow;
+import dev.usher.gateway.data.delivery.queue.MessageQueue.History;
+import dev.usher.gateway.data.delivery.queue.Transfer.Wish;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Delivers a sequence of messages in order, by one [Transfer] at a time, and keeps each until its receipt.
+///
+/// *Confined to one event loop.*
+public final class SyslogBacklog implements Backlog {
+
+    /// So many windows may be among the [PendingReceipts] before the next messages wait.
+    private static final int PENDING_WINDOWS_MAX = 4;
+
+    private static final int NEARLY_REPLAYED = 1 << 16;
+
+    public final MessageQueue queue;
+    public final Overflow overflow;
+    private final SyslogSettings settings;
+    private final UpstreamCallbacks callbacks;
+    private final TrafficCounter accounting;
+    private final BacklogOwner owner;
+    private final SyslogTransport receipt;
+    private final FailedAttempts failures;
+    private final ResendWindow window;
+    private final Transfers transfers;
+    private final StallTimeout stallTimeout;
+    private final PendingReceipts pending = new PendingReceipts();
+    private final BacklogBarrier barrier = new BacklogBarrier();
+    private final SpooledEvent spooledEvent = new SpooledEvent();
+
+    /// Where messages go while it can be selected.
+    private @Nullable EndpointHealth endpoint;
+
+    private @Nullable Sending sending;
+
+    /// Whether no more messages will be added.
+    private boolean finishing;
+
+    /// When a message was last written, or none was waiting.
+    private long lastDeliveryNanos;
+
+    /// @param slot makes the balancer count the backlog, and a drain wait for it
+    private record Sending(Transfer transfer, InFlightSlot slot) {}
+
+    public SyslogBacklog(
+            SyslogSettings settings,
+            UpstreamCallbacks callbacks,
+            TrafficCounter accounting,
+            Overflow overflow,
+            BacklogOwner owner) {
+        this.settings = settings;
+        this.callbacks = callbacks;
+        this.accounting = accounting;
+        this.owner = owner;
+        this.overflow = overflow;
+        this.failures = new FailedAttempts(settings.confirmTimeout());
+        this.transfers = callbacks.newTransfers(new BacklogContext(settings, accounting, owner, failures));
+        this.receipt = transfers.transport();
+        this.queue = transfers.queue();
+        this.lastDeliveryNanos = callbacks.nowNanos();
+        this.stallTimeout = new StallTimeout(this, settings, callbacks, owner, failures);
+        this.window = new ResendWindow(settings, callbacks, queue);
+    }
+
+    public @Nullable EndpointHealth endpoint() {
+        return endpoint;
+    }
+
+    /// Sends further messages to `target`, once the current Director has read its own.
+    public void moveTo(EndpointHealth target) {
+        endpoint = target;
+        owner.onDirectorChosen(target.director());
+    }
+
+    public void finish() {
+        finishing = true;
+    }
+
+    boolean isFinishing() {
+        return finishing;
+    }
+
+    public boolean isFinished() {
+        return finishing && isEmpty();
+    }
+
+    public boolean isEmpty() {
+        return isIdle() && pending.isEmpty() && !spooledEvent.isOpen();
+    }
+
+    /// Whether Directors seem to have read all its messages, though receipts may be pending.
+    boolean isIdle() {
+        return sending == null && queue.waitingBytes() == 0;
+    }
+
+    /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
+    public boolean letsOthersPass() {
+        return sending == null && queue.hasOnlyLastAttempts();
+    }
+
+    /// The Director that has yet to read its messages; else null.
+    public @Nullable EndpointHealth reader() {
+        return sending == null ? null : sending.transfer.endpoint();
+    }
+
+    /// Whether it has a connection to itself, or its next batch needs one.
+    public boolean isAlone() {
+        return (sending != null || hasWaiting()) && transfers.isAlone();
+    }
+
+    /// Whether its Director keeps up, so that it could finish in a moment.
+    public boolean isCalm() {
+        return !hasWaiting()
+                && (sending == null
+                        || sending.transfer.stalledNanos() == 0
+                                && directors().isSelectable(sending.transfer.endpoint()));
+    }
+
+    /// For how long messages have waited for the Director that has its transfer.
+    public long lagNanos() {
+        return sending != null && hasWaiting() ? Math.min(ageNanos(), sending.transfer.openNanos()) : 0;
+    }
+
+    public long heldBytes() {
+        return queue.waitingBytes() + queue.unconfirmedBytes() + pending.bytes();
+    }
+
+    /// The earlier of `nanos` and the arrival of each message that it may still have to send.
+    public long earliestArrival(long nanos) {
+        return pending.earliestArrival(queue.earliestArrival(window.earliestArrival(nanos)));
+    }
+
+    /// The same for the messages that later ones must not overtake.
+    public long earliestUnread(long nanos) {
+        return letsOthersPass() ? nanos : queue.earliestArrival(window.earliestArrival(nanos));
+    }
+
+    @Override
+    public long blockedNanos() {
+        return !hasWaiting() || hasWritten() ? 0 : callbacks.nowNanos() - lastDeliveryNanos;
+    }
+
+    boolean hasWritten() {
+        return !window.isEmpty();
+    }
+
+    public void requestConfirmation() {
+        if (sending != null && hasWritten()) {
+            sending.transfer.wish(Wish.SOON);
+        }
+    }
+
+    public void runPeriodicTasks(long nowNanos) {
+
+        queue.endBatch();
+        pending.all().forEach(entry -> entry.transfer().check(nowNanos));
+        lastDeliveryNanos = hasWaiting() ? lastDeliveryNanos : nowNanos;
+        if (sending != null) {
+            sending.transfer.check(nowNanos);
+            stallTimeout.watch(sending.transfer);
+        }
+        advance();
+        if (hasWaiting()) {
+            overflow.expire(this);
+        }
+    }
+
+    /// Leaves `director` at once; returns whether there was a connection to it.
+    public boolean cut(DirectorRuntimeState director, RejectionCause cause) {
+        collectResults();
+        boolean connected = sending != null && director.equals(sending.slot.director());
+        if (connected) {
+            leave(
+                    cause.directorFailed(),
+                    cause.directorFailed()
+                            ? "its health checks failed"
+                            : "it did not confirm before the end of its drain");
+        }
+        PendingReceipts.resend(pending.take(entry -> entry.endpoint().director().equals(director)), queue);
+        advance();
+        return connected;
+    }
+
+    /// Leaves all that is not confirmed to the overflow.
+    public void abort() {
+        endSending(false);
+        PendingReceipts.resend(pending.take(_ -> true), queue);
+        finish();
+        overflow.rescue(this);
+        overflow.release(this);
+        barrier.lift();
+        spooledEvent.end();
+    }
+
+    /// Does whatever can be done now: takes receipts, writes, and leaves the rest to the overflow.
+    public void advance() {
+        long nowNanos = callbacks.nowNanos();
+        collectResults();
+        if (endpoint != null && !directors().isSelectable(endpoint)) {
+            endpoint = null;
+        }
+        if (sending != null) {
+            send(sending, nowNanos);
+        }
+        if (sending == null && hasWaiting()) {
+            begin(nowNanos);
+        }
+        if (hasWaiting() && isHeldUp(nowNanos) && owner.spoolEarlier()) {
+            overflow.onHeldUp(this);
+        }
+        if (barrier.isSet() && !hasWritten() && (queue.nextHistory() == History.NEW || isOverdue())) {
+            barrier.lift();
+        }
+        spooledEvent.endIfComplete(queue, finishing, nowNanos);
+        owner.onQueueChanged();
+    }
+
+    private boolean isOverdue() {
+        return ageNanos() >= SpoolOverflow.WAIT_NANOS;
+    }
+
+    private boolean isHeldUp(long nowNanos) {
+        boolean passed = barrier.isSet() && queue.nextHistory() == History.NEW;
+        return passed
+                || isOverdue()
+                || isCritical()
+                || !hasWritten() && !awaitsPending(nowNanos) && (isBehind() || !receipt.hasDirector(directors()));
+    }
+
+    /// If the Director has died, its pending receipts fail in a moment, and their messages must go first.
+    private boolean awaitsPending(long nowNanos) {
+        return !pending.isEmpty() && failures.isRecent(nowNanos) && !isCritical();
+    }
+
+    /// Whether the spool has earlier messages than the next batch. UDP sources may have had another backlog.
+    private boolean isBehind() {
+        boolean unknown = !hasWritten() || owner.feed() == BacklogOwner.Feed.DATAGRAMS;
+        return !barrier.isSet() ? unknown && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
+    }
+
+    private void begin(long nowNanos) {
+        long pendingMax = callbacks.isMemoryExhausted() ? 1 : PENDING_WINDOWS_MAX * window.fullBytes();
+        if (owner.followsAnother()
+                || awaitsPending(nowNanos)
+                || isBehind()
+                || pending.bytes() >= pendingMax
+                || failures.delayNext(nowNanos)) {
+            return;
+        }
+        var usual = endpoint == null ? directors().pick(failures.directors) : endpoint;
+        var target = usual == null ? null : transfers.target(usual);
+        if (target != null && !target.equals(endpoint)) {
+            moveTo(target);
+        }
+        if (target == null
+                || !transfers.prepare(target, pending.isEmpty(), nowNanos)
+                || !overflow.mayUse(this, target)) {
+            return;
+        }
+        var transfer = transfers.begin(target, this::advance, nowNanos);
+        if (transfer != null) {
+            window.open();
+            sending = new Sending(transfer, receipt.acquireSlot(target));
+            send(sending, nowNanos);
+        }
+    }
+
+    private void send(Sending current, long nowNanos) {
+        boolean stays = current.transfer.endpoint().equals(endpoint) && write(current, nowNanos);
+        boolean done = !hasWaiting() && (finishing || owner.rests());
+        if (window.isEmpty()) {
+            if (!stays || done) {
+                endSending(false);
+            }
+        } else if (window.isFull() && hasWaiting()) {
+            current.transfer.wish(queue.isLastAttempt() ? Wish.SOON : Wish.AT_ONCE);
+        } else if (!stays
+                || window.isFull()
+                || barrier.isSet() && !hasWaiting()
+                || done && (isClosing() || !settings.resend() || owner.isAwaited())
+                || window.isConfirmationDue(transfers.isAlone(), nowNanos)) {
+            current.transfer.wish(Wish.SOON);
+        } else {
+            current.transfer.wish(done ? Wish.DONE : Wish.IN_TIME);
+        }
+    }
+
+    /// Returns false if the next batch needs another transfer.
+    private boolean write(Sending current, long nowNanos) {
+
+        while (hasWaiting() && !window.isFull()) {
+            if (!window.fitsNext(current.transfer) || !transfers.admitsNext(nowNanos)) {
+                return false;
+            }
+            if (owner.followsAnother() || isBehind()) {
+                return window.isEmpty();
+            }
+            var batch = queue.next();
+            if (!failures.mayWrite(current.transfer) || !transfers.writeNext(current.transfer)) {
+                break;
+            }
+            overflow.onSending();
+
+            window.onWritten(batch, nowNanos);
+            if (!settings.resend()) {
+                queue.releaseWritten(batch.bytes.readableBytes(), settings.windowBytes());
+            }
+            lastDeliveryNanos = nowNanos;
+        }
+        return true;
+    }
+
+    private void collectResults() {
+        var current = sending;
+        var state = current == null ? Transfer.State.UNDER_WAY : current.transfer.state();
+        if (current != null && state == Transfer.State.FAILED) {
+            var failure = current.transfer.failure();
+            var written = queue.takeUnconfirmed();
+            transfers.onFailed(current.transfer, written);
+            queue.resend(written);
+            leave(failure.cause().directorFailed(), failure.reason());
+        } else if (current != null && state != Transfer.State.UNDER_WAY) {
+            onRead(current, state);
+        }
+        if (!pending.isEmpty()) {
+            settlePending();
+        }
+    }
+
+    private void onRead(Sending read, Transfer.State state) {
+        lastDeliveryNanos = callbacks.nowNanos();
+        failures.onClosed(read.transfer.stalledNanos());
+        if (state == Transfer.State.UNANSWERED) {
+            long messages = queue.forget(queue.takeUnconfirmed());
+            read.transfer.endpoint().recordConfirmation(lastDeliveryNanos);
+            callbacks.unreadMessages().add(read.transfer.endpoint(), accounting, directors(), messages, receipt);
+            failures.clear();
+        } else if (hasWritten()) {
+            pending.add(
+                    new PendingReceipts.Entry(read.slot, read.transfer, lastDeliveryNanos, queue.takeUnconfirmed()));
+            forgetSending();
+        }
+        endSending(false);
+        owner.onClosed();
+    }
+
+    private void settlePending() {
+        for (var confirmed : pending.takeConfirmed(Math.min(window.fullBytes(), owner.pendingBytesMax()), receipt)) {
+            failures.clear();
+            transfers.onConfirmed();
+            confirmed.confirm(queue);
+        }
+        var failed = pending.takeFailed();
+        if (failed.isEmpty()) {
+            return;
+        }
+        var first = failed.getFirst();
+        if (sending == null || first.endpoint().equals(reader())) {
+            endSending(false);
+            avoid(first.endpoint(), first.transfer().failure().reason());
+        }
+        for (var entry : failed) {
+            if (entry.hasFailed()) {
+                entry.slot().release(true);
+                transfers.onFailed(entry.transfer(), entry.batches());
+            }
+        }
+        PendingReceipts.resend(failed, queue);
+    }
+
+    /// Lets what was written to the current Director wait for another.
+    public void leave(boolean directorFailed, String reason) {
+        var lost = Objects.requireNonNull(reader());
+        lastDeliveryNanos = hasWritten() ? callbacks.nowNanos() : lastDeliveryNanos;
+        endSending(directorFailed);
+        avoid(lost, reason);
+    }
+
+    private void avoid(EndpointHealth lost, String reason) {
+        endpoint = lost.equals(endpoint) ? null : endpoint;
+        failures.add(lost.director(), callbacks.nowNanos());
+        owner.onDirectorFailed(lost.director(), reason);
+    }
+
+    private void endSending(boolean directorFailed) {
+        if (sending != null) {
+            sending.transfer.leave();
+            sending.slot.release(directorFailed);
+            forgetSending();
+            queue.resend(queue.takeUnconfirmed());
+        }
+    }
+
+    private void forgetSending() {
+        window.close();
+        sending = null;
+        transfers.onEnded();
+    }
+
+    @Override
+    public void spoolFirst(SpoolQueue spool) {
+        if (!barrier.isSet() && sending != null && hasWritten()) {
+            barrier.set(spool);
+            sending.transfer.urge();
+        }
+        queue.spoolFirst((batch, release) -> {
+            if (queue.hasLongEvents) {
+                spooledEvent.keepOpen(spool, batch.origin(), callbacks.nowNanos());
+            }
+            barrier.append(spool, batch, release);
+        });
+    }
+
+    @Override
+    public DirectorSelector directors() {
+        return callbacks.directors();
+    }
+
+    @Override
+    public SyslogTransport receipt() {
+        return receipt;
+    }
+
+    /// A batch that its [OpenEvent] holds back does not wait yet, neither for a Director nor for the spool.
+    @Override
+    public boolean hasWaiting() {
+        return queue.waitingBytes() > 0 && (finishing || !queue.next().held);
+    }
+
+    @Override
+    public long ageNanos() {
+        return callbacks.nowNanos() - (overflow.protects(this) ? queue.next().waitingNanos : queue.next().arrivalNanos);
+    }
+
+    @Override
+    public boolean isCritical() {
+        return owner.isCritical();
+    }
+
+    /// After the end of a Device's connection, its next one could overtake what waits.
+    @Override
+    public boolean canWait(long messagesAhead) {
+        boolean followsEvent = spooledEvent.isOpen() && queue.next().continuesEvent;
+        return !finishing && !followsEvent && !barrier.isSet() && messagesAhead <= NEARLY_REPLAYED;
+    }
+
+    @Override
+    public boolean isClosing() {
+        return owner.isClosing();
+    }
+
+    @Override
+    public long giveUp() {
+        return queue.discard(Duration.ZERO);
+    }
+
+    @Override
+    public void giveUpAfter(Duration time) {
+        queue.discard(time);
+    }
+
+    @Override
+    public void forget() {
+        queue.forgetUndelivered();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.usher.gateway.data.delivery.replay;
+
+import dev.usher.gateway.data.delivery.spool.ClockRun;
+/// The batch of a source that the spool had first.
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+
+record FirstBatch(ClockRun run, long arrivalMillis, boolean sentBefore) {
+    /// [SpoolTimes] makes an overtaken batch older than those that have passed it. If the clock was set between
+    /// them, the only sign is that the same process has sent the one and not the other.
+    ///
+    /// @param exports with OTLP, a batch that a Director has refused does not count as sent
+    boolean hasOvertaken(SpoolBatch batch, ClockRun batchRun, boolean exports) {
+        // After a rewind all count as sent, and times of different backlogs need not be in order.
+        boolean sentEarlier = batch.sentBefore() && !sentBefore;
+        return run.equals(batchRun)
+                ? (exports || sentEarlier) && batch.arrivalMillis() < arrivalMillis
+                : sentEarlier && run.generation() == batchRun.generation();
+    }
+}

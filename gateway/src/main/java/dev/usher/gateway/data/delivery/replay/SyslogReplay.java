@@ -1,0 +1,489 @@
+package dev.usher.gateway.data.delivery.replay;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.listener.ListenerProtocol;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.BacklogOwner;
+import dev.usher.gateway.data.delivery.queue.MessageBatch;
+import dev.usher.gateway.data.delivery.queue.MessageQueue;
+import dev.usher.gateway.data.delivery.queue.MessageShape;
+import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
+import dev.usher.gateway.data.delivery.queue.SyslogTransport;
+import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Replays a queue by TCP. Each source gets a [SyslogBacklog], as when it sent, and the spool is read on for as long as
+/// those have room.
+///
+/// A source has several backlogs if its framing changes, if a connection has to show its port, or if a line could be
+/// misread. They follow each other. *Confined to one event loop.*
+public final class SyslogReplay extends Replay {
+
+    /// For the backlogs that share no connection.
+    private static final int CONNECTIONS_MAX = 64;
+
+    private static final int SENDERS_MAX = 16_384;
+    private static final int ROUNDS_MAX = 4096;
+
+    /// What may wait, and what may be in memory at all, in units of [Environment#roundBytes].
+    private static final int WAITING_MAX = 2;
+
+    private static final int HELD_MAX = 8;
+
+    /// How long a [SpooledEvent] is held back in all.
+    private static final long EVENT_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
+    private final Environment environment;
+    private final SyslogSettings settings;
+    private final SyslogTransport transport;
+    private final boolean mayShareConnections;
+    private final Framing framing;
+    private final ReplayBalance balance = new ReplayBalance();
+    private final Map<Source, Line> lines = new LinkedHashMap<>();
+    private final Set<Sender> senders = new LinkedHashSet<>();
+
+    /// Where each source was last sent, so that it stays with its Director between two backlogs.
+    private final Map<Source, EndpointHealth> endpoints = new HashMap<>();
+
+    /// The sender that has the latest event of each connection; see [OpenEvent].
+    private final Map<SpoolOrigin, Sender> events = new HashMap<>();
+
+    private long lastNumber;
+    private long waitingBytes;
+    private long heldBytes;
+    private boolean resting;
+    private boolean stepDue;
+
+    /// What a replay needs of the gateway.
+    public interface Environment {
+        Ticker ticker();
+
+        SyslogTransport transport();
+
+        /// @param directors a result of [SpoolReader#route]
+        UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors);
+
+        ListenerCounts counters();
+
+        long roundBytes();
+    }
+
+    /// How messages are written for Directors.
+    public interface Framing {
+        /// @param followingBytes about how much more `queue` is going to get
+        void write(SpoolBatch batch, MessageQueue queue, int followingBytes);
+
+        /// Whether a Director could misread `batch`, and with it the messages that follow on the connection.
+        boolean mayLookCounted(SpoolBatch batch);
+    }
+
+    /// @param dealtTo null without `spread`
+    private record Source(
+            DirectorSelector directors,
+            IpAddress address,
+            @Nullable EndpointHealth dealtTo) {}
+
+    /// @param origin null for all connections of the source
+    /// @param overtaken for messages that a hung Director had, and that entered the spool after later ones
+    private record SenderKey(Kind kind, @Nullable SpoolOrigin origin, boolean overtaken) {}
+
+    /// The senders of one source, in their order, and those of them that may get more messages.
+    private record Line(List<Sender> senders, Map<SenderKey, Sender> open, FirstBatch first) {
+        void add(Sender sender) {
+            var key = sender.key;
+            // Later messages of the source's other connections must follow it.
+            open.remove(new SenderKey(key.kind, null, key.overtaken));
+            open.put(key, sender);
+            senders.add(
+                    key.overtaken
+                            ? (int) senders.stream()
+                                    .takeWhile(each -> each.key.overtaken)
+                                    .count()
+                            : senders.size(),
+                    sender);
+        }
+    }
+
+    public SyslogReplay(SpoolReader reader, ListenerProtocol listener, Framing framing, Environment environment) {
+        super(reader, environment.ticker());
+        this.environment = environment;
+        this.settings = Objects.requireNonNull(listener.syslog());
+        this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
+        this.framing = framing;
+        this.transport = environment.transport();
+    }
+
+    @Override
+    protected void runPeriodicTasks() {
+        long nowNanos = ticker.nanos();
+        if (senders.stream().anyMatch(sender -> !sender.source.directors.equals(reader.route(sender.origin)))) {
+            rewind();
+            return;
+        }
+        balance.relieve(
+                senders.stream()
+                        .filter(sender -> sender.inTurn)
+                        .map(sender -> sender.backlog)
+                        .toList(),
+                !hasRoom() && settings.resend(),
+                nowNanos);
+        senders.forEach(sender -> sender.backlog.runPeriodicTasks(nowNanos));
+    }
+
+    /// With `resend: off` the spool deletes messages before their receipt.
+    @Override
+    protected boolean isIdle() {
+        return super.isIdle() && senders.isEmpty();
+    }
+
+    @Override
+    protected boolean prepare() {
+        if (events.size() > SENDERS_MAX) {
+            events.clear();
+        }
+        if (endpoints.size() > 2 * SENDERS_MAX) {
+            endpoints.keySet().retainAll(lines.keySet());
+        }
+        return true;
+    }
+
+    @Override
+    protected boolean readOn() {
+        boolean reading = hasRoom() && reader.read(1) || reader.isReading();
+        resting = !reading && (hasRoom() || !mayHoldMore());
+        return true;
+    }
+
+    private boolean hasRoom() {
+        return waitingBytes < WAITING_MAX * environment.roundBytes() && mayHoldMore();
+    }
+
+    private boolean mayHoldMore() {
+        return heldBytes < HELD_MAX * environment.roundBytes()
+                && senders.size() < SENDERS_MAX
+                && sentRounds() < ROUNDS_MAX
+                && undeletedBytes() < transport.replayWindowBytes();
+    }
+
+    @Override
+    protected boolean offer(SpoolBatch batch, DirectorSelector directors) {
+        if (batch.kind() == Kind.TEMPLATES) {
+            return true;
+        }
+        var origin = batch.origin();
+        boolean beginsEvent = transport.isByteStream() && beginsEvent(batch);
+        var continued = beginsEvent ? null : events.get(origin);
+        var source = continued != null && continued.source.directors.equals(directors)
+                ? continued.source
+                : new Source(directors, origin.source(), settings.spread() ? directors.pick(balance.tooSlow) : null);
+        var run = reader.clockRun();
+        var line = lines.computeIfAbsent(
+                source,
+                _ -> new Line(
+                        new ArrayList<>(1),
+                        new HashMap<>(2),
+                        new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
+        var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, !transport.isByteStream()));
+        // Another connection of the source has come between the lines of an event, so this one is kept apart.
+        boolean interrupted = continued != null && !origin.equals(continued.lastOrigin);
+        boolean opensEvent = beginsEvent && reader.queue.hasOpenEvent(origin);
+        boolean alone = !mayShareConnections
+                || interrupted
+                || opensEvent
+                || line.open.containsKey(own)
+                || framing.mayLookCounted(batch);
+        var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
+        var sender = line.open.get(key);
+        if (sender == null) {
+            sender = new Sender(source, key, origin);
+            line.add(sender);
+            senders.add(sender);
+        }
+        sender.lastOrigin = origin;
+        var previous = beginsEvent ? events.put(origin, sender) : null;
+        if (previous != null) {
+            previous.releaseEvent();
+        }
+        var queue = sender.backlog.queue;
+        if (opensEvent || sender.event != null) {
+            sender.holdEvent(batch);
+        } else {
+            framing.write(batch, queue, transport.isByteStream() ? (int) queue.waitingBytes() / 4 : 0);
+        }
+        sender.fed = true;
+        sender.recount();
+        return true;
+    }
+
+    private static boolean beginsEvent(SpoolBatch batch) {
+        var in = Unpooled.wrappedBuffer(batch.payload());
+        int start = batch.kind() == Kind.OCTET_COUNTED ? in.bytesBefore((byte) ' ') + 1 : 0;
+        return batch.kind() != Kind.DATAGRAMS
+                && MessageShape.of(in, start, in.writerIndex() - start).hasPriority();
+    }
+
+    /// Lets the senders go on whose turn it is. None begins while the spool may be about to bring earlier messages.
+    @Override
+    protected boolean send() {
+        boolean blocked = reader.isBlocked();
+        boolean full = !hasRoom();
+        long alone = senders.stream()
+                .filter(sender -> sender.backlog.reader() != null && sender.backlog.isAlone())
+                .count();
+        for (var line : lines.values()) {
+            long numberMax = Long.MAX_VALUE;
+            var last = line.senders.getLast();
+            for (var sender : line.senders) {
+                var backlog = sender.backlog;
+                sender.checkEvent(full);
+                boolean first = sender.number <= numberMax;
+                boolean connects = first && backlog.reader() == null && backlog.isAlone();
+                boolean inTurn = first
+                        && !blocked
+                        // The barrier is checked first, as another event loop may lift it at any time.
+                        && !reader.queue.hasBarrier(sender.source.address)
+                        && (sender.inTurn || !reader.isReading() && (full || reader.isAtEnd()))
+                        && (!connects || alone++ < CONNECTIONS_MAX);
+                // A young connection could not end before the Device's next event is spooled too.
+                boolean rests = resting && sender.event == null || alone >= CONNECTIONS_MAX;
+                sender.update(inTurn, rests, !sender.equals(last) && last.number > sender.passedUpTo);
+                numberMax = backlog.letsOthersPass() ? numberMax : Math.min(numberMax, sender.passedUpTo);
+            }
+        }
+        letOtherSourcesLeave();
+        return true;
+    }
+
+    /// Rounds count as read in their order, so events that are held in turn would keep every source in the spool.
+    private void letOtherSourcesLeave() {
+        boolean hasAll = !reader.isReading() && !reader.isStopped() && reader.isAtEnd() && reader.peek() == null;
+        if (hasAll && senders.stream().anyMatch(sender -> sender.hasHeldEvent)) {
+            reader.queue.markDeliveredExcept(senders.stream()
+                    .filter(sender -> !sender.backlog.letsOthersPass())
+                    .map(Sender::source)
+                    .toList());
+        }
+    }
+
+    @Override
+    protected long earliestUnread(long nanos) {
+        long earliestNanos = nanos;
+        for (var sender : senders) {
+            earliestNanos = sender.backlog.earliestUnread(earliestNanos);
+        }
+        return earliestNanos;
+    }
+
+    @Override
+    protected long earliestUnsettled(long nanos) {
+        if (senders.removeIf(sender -> sender.backlog.isEmpty())) {
+            events.values().retainAll(senders);
+            lines.values().removeIf(line -> {
+                line.senders.retainAll(senders);
+                line.open.values().retainAll(senders);
+                return line.senders.isEmpty();
+            });
+        }
+        long earliestNanos = nanos;
+        for (var sender : senders) {
+            earliestNanos = sender.backlog.earliestArrival(earliestNanos);
+        }
+        return earliestNanos;
+    }
+
+    @Override
+    protected void cut(DirectorRuntimeState director, RejectionCause cause) {
+        senders.forEach(sender -> sender.backlog.cut(director, cause));
+    }
+
+    @Override
+    protected void clear() {
+        senders.forEach(sender -> sender.backlog.abort());
+        senders.forEach(Sender::recount);
+        senders.clear();
+        lines.clear();
+        events.clear();
+    }
+
+    private void stepLater() {
+        if (!stepDue) {
+            stepDue = true;
+            reader.eventLoop.execute(() -> {
+                stepDue = false;
+                deleteSettled();
+                reader.wake();
+                step();
+            });
+        }
+    }
+
+    /// A backlog, for as long as it has messages or waits for their receipt.
+    private final class Sender implements BacklogOwner {
+        private final Source source;
+        private final SenderKey key;
+        private final SpoolOrigin origin;
+        private final SyslogBacklog backlog;
+        private final long number = ++lastNumber;
+        private @Nullable SpoolOrigin lastOrigin;
+
+        /// The last batch, while it is held back for further lines of a [SpooledEvent].
+        private @Nullable MessageBatch event;
+
+        /// Senders up to this number began while its Device's connection was open, so they need not follow it.
+        private long passedUpTo;
+
+        private boolean hasHeldEvent;
+        private boolean fed;
+        private boolean inTurn;
+        private boolean rests;
+        private boolean awaited;
+        private long countedWaiting;
+        private long countedHeld;
+
+        Sender(Source source, SenderKey key, SpoolOrigin origin) {
+            this.source = source;
+            this.key = key;
+            this.origin = origin;
+            var accounting = new TrafficCounter(environment.counters(), source.directors, true);
+            this.backlog = new SyslogBacklog(
+                    settings, environment.upstream(origin, source.directors), accounting, overflow, this);
+        }
+
+        /// Gathers the lines of an event in one batch, which no change of connections divides.
+        void holdEvent(SpoolBatch batch) {
+            var queue = backlog.queue;
+            var last = queue.lastUnwritten();
+            if (event == null && last != null) {
+                last.messagesMax = 0;
+            }
+            releaseEvent();
+            queue.continuesEvent = true;
+            framing.write(batch, queue, 0);
+            queue.continuesEvent = false;
+            event = Objects.requireNonNull(queue.lastUnwritten());
+            event.held = true;
+            hasHeldEvent = true;
+        }
+
+        void checkEvent(boolean full) {
+            if (event == null) {
+                return;
+            }
+            // This is checked first, as another event loop may append the last lines and end the event at any time.
+            boolean open = reader.queue.hasOpenEvent(origin);
+            boolean complete = !open && !reader.isReading() && reader.isAtEnd();
+            if (complete || full || reader.isStopped() || ticker.nanos() - event.arrivalNanos >= EVENT_NANOS_MAX) {
+                releaseEvent();
+            }
+            passedUpTo = open && !key.overtaken ? lastNumber : passedUpTo;
+        }
+
+        void releaseEvent() {
+            if (event != null) {
+                event.held = false;
+                event = null;
+                fed = true;
+            }
+        }
+
+        void update(boolean nowInTurn, boolean nowRests, boolean nowAwaited) {
+            boolean changed = fed || inTurn != nowInTurn || rests != nowRests || awaited != nowAwaited;
+            awaited = nowAwaited;
+            if (nowInTurn && !inTurn) {
+                chooseDirector();
+            }
+            fed = false;
+            inTurn = nowInTurn;
+            rests = nowRests;
+            if (changed) {
+                backlog.advance();
+            }
+        }
+
+        private void chooseDirector() {
+            var directors = source.directors;
+            var last = source.dealtTo == null ? endpoints.get(source) : source.dealtTo;
+            var next = last != null && directors.isSelectable(last) ? last : directors.pickFor(source.address);
+            next = next != null && balance.tooSlow.contains(next.director()) ? directors.pick(balance.tooSlow) : next;
+            if (next != null && backlog.endpoint() == null) {
+                backlog.moveTo(next);
+            }
+        }
+
+        void recount() {
+            waitingBytes += backlog.queue.waitingBytes() - countedWaiting;
+            heldBytes += backlog.heldBytes() - countedHeld;
+            countedWaiting = backlog.queue.waitingBytes();
+            countedHeld = backlog.heldBytes();
+        }
+
+        @Override
+        public void onQueueChanged() {
+            boolean hadRoom = hasRoom();
+            recount();
+            if (!hadRoom && hasRoom()) {
+                stepLater();
+            }
+        }
+
+        @Override
+        public void onDirectorChosen(DirectorRuntimeState director) {
+            endpoints.put(source, Objects.requireNonNull(backlog.endpoint()));
+        }
+
+        @Override
+        public IpAddress source() {
+            return source.address;
+        }
+
+        @Override
+        public Feed feed() {
+            return key.origin == null ? Feed.REPLAYED : Feed.REPLAYED_ALONE;
+        }
+
+        @Override
+        public boolean followsAnother() {
+            return !inTurn;
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return awaited;
+        }
+
+        @Override
+        public boolean rests() {
+            return rests || awaited;
+        }
+
+        @Override
+        public long pendingBytesMax() {
+            return heldBytes < HELD_MAX / 2 * environment.roundBytes() ? Long.MAX_VALUE : 0;
+        }
+
+        @Override
+        public void onClosed() {
+            stepLater();
+        }
+    }
+}

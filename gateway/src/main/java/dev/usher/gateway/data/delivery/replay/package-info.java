@@ -1,0 +1,5 @@
+/// Brings the queues of a spool back to backlogs. Begin with [Replays] and [Replay]. It imports no way of delivery.
+@NullMarked
+package dev.usher.gateway.data.delivery.replay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package dev.usher.gateway.data.delivery.tcp;
+
+import com.nimbusds.oauth2.sdk.id.State;
+import dev.usher.gateway.data.delivery.queue.MessageBatch;
+import dev.usher.gateway.data.delivery.queue.Transfer;
+import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.EndpointHealth;
+import java.util.concurrent.Executor;
+
+/// The part that one backlog has in a [DirectorConnection]. *Confined to the event loop of that backlog,* but for
+/// [#wake].
+final class ConnectionShare implements Transfer {
+
+    final ConnectionCallbacks callbacks;
+    final Executor eventLoop;
+
+    /// Both are changed under the connection's monitor.
+    boolean hasWritten;
+
+    Wish wish = Wish.IN_TIME;
+    private final DirectorConnection connection;
+    private final Runnable onChange;
+
+    ConnectionShare(DirectorConnection connection, ConnectionCallbacks callbacks, Runnable onChange) {
+        this.connection = connection;
+        this.callbacks = callbacks;
+        this.eventLoop = callbacks.eventLoop();
+        this.onChange = onChange;
+    }
+
+    void wake() {
+        eventLoop.execute(onChange);
+    }
+
+    /// Lets the backlog write, and then the next one that waits.
+    void giveTurn() {
+        eventLoop.execute(() -> {
+            try {
+                onChange.run();
+            } finally {
+                connection.onTurnOver(this);
+            }
+        });
+    }
+
+    @Override
+    public EndpointHealth endpoint() {
+        return connection.endpoint;
+    }
+
+    @Override
+    public State state() {
+        return connection.state();
+    }
+
+    @Override
+    public Failure failure() {
+        return connection.failure();
+    }
+
+    @Override
+    public boolean offer(MessageBatch batch, boolean risky) {
+        return connection.offer(this, batch, risky);
+    }
+
+    @Override
+    public void wish(Wish next) {
+        if (next != wish) {
+            connection.onWish(this, next);
+        }
+    }
+
+    @Override
+    public void check(long nowNanos) {
+        connection.check(this, nowNanos);
+    }
+
+    @Override
+    public long openNanos() {
+        return connection.openNanos();
+    }
+
+    @Override
+    public long stalledNanos() {
+        return connection.stalledNanos;
+    }
+
+    @Override
+    public long unsentNanos() {
+        return connection.unsentNanos;
+    }
+
+    @Override
+    public void endIfUnanswered(boolean urgent) {
+        var status = endpoint().judge().status();
+        if (status.phase() == CloseJudge.Phase.PROVEN && (urgent || status.manner() == CloseJudge.Manner.NEVER)) {
+            connection.endIfUnanswered();
+        }
+    }
+
+    @Override
+    public void urge() {
+        connection.urge();
+    }
+
+    @Override
+    public void leave() {
+        connection.leave(this);
+    }
+}

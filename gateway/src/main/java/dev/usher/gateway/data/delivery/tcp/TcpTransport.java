@@ -1,0 +1,39 @@
+package dev.usher.gateway.data.delivery.tcp;
+
+import dev.usher.gateway.core.config.cluster.HealthSettings;
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.SyslogTransport;
+import dev.usher.gateway.data.director.CloseJudge;
+/// By TCP: the Director closes the connection after its end, and the [CloseJudge] believes that. *Immutable.*
+import dev.usher.gateway.data.director.EndpointHealth;
+import java.time.Duration;
+
+public record TcpTransport(SyslogSettings settings) implements SyslogTransport {
+
+    @Override
+    public boolean isByteStream() {
+        return true;
+    }
+
+    @Override
+    public boolean isSilentAlone(EndpointHealth endpoint, DirectorSelector directors, long sinceNanos) {
+        return endpoint.judge().status().silent() && directors.hasAnsweringPeer(endpoint);
+    }
+
+    @Override
+    public InFlightSlot acquireSlot(EndpointHealth endpoint) {
+        return InFlightSlot.acquireIdle(endpoint);
+    }
+
+    @Override
+    public Duration doubt(HealthSettings health) {
+        return settings.confirmTimeout();
+    }
+
+    @Override
+    public boolean isGivenBy(EndpointHealth endpoint) {
+        return endpoint.judge().status().phase() == CloseJudge.Phase.PROVEN;
+    }
+}

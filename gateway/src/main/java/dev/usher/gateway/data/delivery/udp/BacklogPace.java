@@ -1,0 +1,61 @@
+package dev.usher.gateway.data.delivery.udp;
+
+import dev.usher.foundation.time.Ticker;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/// The one [ReplayPace] at which all sockets of a listener send what has waited in memory. *Thread-safe:* synchronized;
+/// only a socket with such a backlog takes the lock.
+public final class BacklogPace {
+    private final LongAdder appended = new LongAdder();
+    /// Null while no socket takes part.
+    private @Nullable ReplayPace pace;
+
+    private int sockets;
+    private long datagrams;
+    private long spanNanos;
+
+    synchronized void join(Ticker ticker) {
+        if (sockets++ == 0) {
+            pace = new ReplayPace(appended.sum(), ticker.nanos());
+        }
+    }
+
+    synchronized void leave() {
+        if (--sockets == 0) {
+            pace = null;
+            datagrams = 0;
+            spanNanos = 0;
+        }
+    }
+
+    /// Counts a queue of a socket that has joined.
+    synchronized void add(int queued, long waitedNanos) {
+        datagrams += queued;
+        spanNanos = Math.max(spanNanos, waitedNanos);
+    }
+
+    void onAppended() {
+        appended.increment();
+    }
+
+    /// Returns how many datagrams may be sent now. No other socket gets them, unless they are given back.
+    ///
+    /// @param ticker is read under the lock, so that the pace never sees time go back
+    synchronized int takeAll(Ticker ticker) {
+        var current = Objects.requireNonNull(pace);
+        long nowNanos = ticker.nanos();
+        long appendedNow = appended.sum();
+        current.observe(datagrams, Duration.ofNanos(spanNanos).toMillis(), appendedNow, nowNanos);
+        current.refill(null, appendedNow, nowNanos);
+        int taken = current.available();
+        current.take(taken);
+        return taken;
+    }
+
+    synchronized void giveBack(int unused) {
+        Objects.requireNonNull(pace).take(-unused);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.usher.gateway.data.delivery.udp;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.DatagramQueue;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.UnreadLedger;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the backlogs of one UDP socket, copy or replay share: their policy, their room in memory, their turns, and the
+/// current round of reading, at whose end each sends what it has got. *Confined to one event loop.*
+public final class DatagramBacklogs {
+    /// One backlog that waits may take this part of the room that all have.
+    private static final int QUEUE_SHARE = 4;
+
+    /// From this part of that room on, waiting datagrams go to the spool at once.
+    private static final int CRITICAL_SHARE = 8;
+
+    public final DeliveryLoop loop;
+    public final UnreadLedger unread;
+    private final ListenerCounts messages;
+
+    final DatagramPolicy policy;
+    final PacedTurns turns;
+    final int queueBytes;
+
+    private final DatagramHeapBudget.Share heap;
+    private final List<Runnable> uncounted = new ArrayList<>();
+    private final List<Runnable> unflushed = new ArrayList<>();
+    private long waitingBytes;
+    private boolean closing;
+
+    public DatagramBacklogs(DatagramPolicy policy, int queueBytes, ListenerCounts messages, DeliveryLoop loop) {
+        this(policy, queueBytes, messages, loop, new UnreadLedger((_, _) -> {}));
+    }
+
+    private DatagramBacklogs(
+            DatagramPolicy policy, int queueBytes, ListenerCounts messages, DeliveryLoop loop, UnreadLedger unread) {
+        this.policy = policy;
+        this.queueBytes = queueBytes;
+        this.messages = messages;
+        this.loop = loop;
+        this.unread = unread;
+        this.heap = policy.heap.new Share();
+        this.turns = new PacedTurns(policy.pace, loop.timers, loop.ticker, loop::handle);
+    }
+
+    /// Further backlogs for the same Directors, so that a failure which either notices holds for both. They
+    /// need selectors of their own, by which the ledger keeps their datagrams apart.
+    DatagramBacklogs beside(DatagramPolicy other) {
+        return new DatagramBacklogs(other, queueBytes, messages, loop, unread);
+    }
+
+    public TrafficCounter accounting(DirectorSelector directors) {
+        return new TrafficCounter(messages, directors, policy.replays);
+    }
+
+    /// @param count enters what a session has got in this round in the ledger; it runs before any of that moves on
+    public void countLater(Runnable count) {
+        uncounted.add(count);
+    }
+
+    void countReceived() {
+        uncounted.forEach(Runnable::run);
+        uncounted.clear();
+    }
+
+    /// Counts received datagrams that are given up.
+    public void countDropped(DirectorSelector directors, RejectionCause cause, int datagrams, IpAddress sender) {
+        countReceived();
+        accounting(directors).onDropped(cause, datagrams, sender);
+    }
+
+    void flushLater(Runnable flush) {
+        unflushed.add(flush);
+    }
+
+    /// Counts and sends the datagrams since the last call.
+    public void endRound() {
+        countReceived();
+        unflushed.forEach(Runnable::run);
+        unflushed.clear();
+    }
+
+    /// Notes that the socket is no longer read.
+    public void onClosing() {
+        closing = true;
+    }
+
+    public boolean isClosing() {
+        return closing;
+    }
+
+    public long waitingBytes() {
+        return waitingBytes;
+    }
+
+    void addWaitingBytes(long change) {
+        waitingBytes += change;
+        heap.setUsed(waitingBytes);
+    }
+
+    /// The limits hold only for datagrams that have to wait, so a Director that is stuck costs the others nothing.
+    boolean hasRoom(DatagramQueue queue, int length) {
+        return queue.usedBytes() + length <= queueBytes / QUEUE_SHARE
+                && waitingBytes + length <= heap.limit(queueBytes);
+    }
+
+    boolean isCritical() {
+        return waitingBytes >= heap.limit(queueBytes) / CRITICAL_SHARE;
+    }
+
+    double fill(DatagramQueue queue) {
+        return Math.max(
+                (double) queue.usedBytes() * QUEUE_SHARE / queueBytes,
+                (double) waitingBytes / Math.max(1, heap.limit(queueBytes)));
+    }
+}

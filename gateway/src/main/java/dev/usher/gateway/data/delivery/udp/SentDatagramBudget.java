@@ -1,0 +1,35 @@
+package dev.usher.gateway.data.delivery.udp;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Room that the [SentDatagrams] of several sockets share. A socket may use what the others leave, and in any case an
+/// equal part, or the first to fill the room would keep it. Those above their part then forget their oldest datagrams,
+/// at the latest in their next periodic run. *Thread-safe.*
+public final class SentDatagramBudget {
+    /// A socket reports its use in at least so many steps, so that event loops seldom write the shared counters.
+    private static final int STEPS = 1024;
+
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final AtomicInteger users = new AtomicInteger();
+
+    /// What one socket uses. *Confined to one event loop.*
+    final class Share {
+        private long reportedBytes;
+
+        void setUsed(long bytes, long roomBytes) {
+            long rounded = bytes & -Long.highestOneBit(Math.max(1, roomBytes / STEPS));
+            if (rounded != reportedBytes) {
+                usedBytes.addAndGet(rounded - reportedBytes);
+                users.addAndGet(Long.signum(rounded) - Long.signum(reportedBytes));
+                reportedBytes = rounded;
+            }
+        }
+
+        /// How much of `roomBytes` the socket may use now, including what it does use.
+        long limit(long roomBytes) {
+            int others = users.get() - Long.signum(reportedBytes);
+            return Math.max(roomBytes / (others + 1), roomBytes - usedBytes.get() + reportedBytes);
+        }
+    }
+}

@@ -1,0 +1,407 @@
+package dev.usher.gateway.data.delivery.udp;
+
+import dev.usher.gateway.core.config.listener.SyslogSettings;
+import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.Backlog;
+import dev.usher.gateway.data.delivery.BacklogGauge;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.BacklogOwner;
+import dev.usher.gateway.data.delivery.queue.BatchOrigins;
+import dev.usher.gateway.data.delivery.queue.MessageQueue;
+import dev.usher.gateway.data.delivery.queue.MessageShape;
+import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
+import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.WeightedTurns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Delivers the datagrams of one route by TCP. All sources share one [SyslogBacklog], for each Director, and a hash
+/// of its address keeps a source in one of them. A source that could harm the others is set apart.
+///
+/// A backlog whose Director leaves moves to another as a whole. The sources are dealt out anew only at a calm moment,
+/// to new backlogs that wait for the old ones to end, so each source's order holds. *Confined to one event loop.*
+public final class SharedConnections {
+    private static final long REDEAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// How long new backlogs wait for the close of an old connection. A Director that hangs must not stop the others.
+    private static final long HANDOVER_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// What may wait even when the gateway's memory is exhausted.
+    private static final int RESERVED_BYTES = 128 << 10;
+
+    private static final int SOURCE_BUCKETS = 4096;
+
+    /// So many sources are set apart. Of further ones only the unusual datagrams are, in a few common backlogs.
+    private static final int APART_MAX = 256;
+
+    private static final int COMMON_APART = 16;
+
+    /// For so long a source stays apart after its last unusual datagram.
+    private static final long APART_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /// From this part of `limits.queue_size` on, a backlog is critical.
+    private static final int CRITICAL_SHARE = 2;
+
+    private final DatagramBacklogs shared;
+    private final SyslogSettings settings;
+    private final UpstreamCallbacks callbacks;
+    private final DirectorSelector directors;
+
+    private final DatagramOrigins origins = new DatagramOrigins();
+    private final WeightedTurns turns;
+    private final boolean byteStream;
+    private final List<Lane> active = new ArrayList<>();
+
+    /// Those of the deal before, until their messages are confirmed or spooled.
+    private final List<Lane> replaced = new ArrayList<>();
+
+    /// For each hash of a source, its backlog in this deal; null until that is needed.
+    private final @Nullable Lane[] byBucket = new Lane[SOURCE_BUCKETS];
+
+    private final Map<ApartKey, Lane> apart = new LinkedHashMap<>();
+    private long dealtNanos;
+    private long unreportedDrops;
+
+    /// The event in which a full backlog last made all try to send or to spool.
+    private long relievedNanos;
+
+    /// The messages of all backlogs that were never written.
+    private long newBytes;
+
+    /// @param source null for a common backlog
+    /// @param index that of the Director with `spread`, or of the common backlog
+    private record ApartKey(@Nullable IpAddress source, int index) {}
+
+    /// Appends one framed datagram.
+    public interface Writer {
+        /// @param followingBytes about how much more `queue` is going to get
+        void write(MessageQueue queue, int followingBytes);
+    }
+
+    public SharedConnections(DatagramBacklogs shared, SyslogSettings settings, UpstreamCallbacks callbacks) {
+        this.shared = shared;
+        this.settings = settings;
+        this.callbacks = callbacks;
+        this.directors = callbacks.directors();
+        this.turns = new WeightedTurns(directors.nextFirstTurn());
+        deal();
+        this.byteStream = active.getFirst().backlog.receipt().isByteStream();
+    }
+
+    /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
+    public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
+        var lane = laneOf(
+                origin.source(), settings.spread() ? turns.next() : 0, shape != MessageShape.USUAL && byteStream);
+        if (lane.exceeds(1)
+                && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
+                        || relievedNanos != shared.loop.nowNanos())) {
+            relievedNanos = shared.loop.nowNanos();
+            shared.countReceived();
+            advance();
+        }
+        if (lane.exceeds(1)) {
+            lane.backlog.overflow.onRefused(lane.backlog);
+            unreportedDrops++;
+            return false;
+        }
+        if (lane.roundBytes == 0) {
+            shared.flushLater(lane::onEndOfRound);
+        }
+        lane.roundBytes += length + origins.noteBytes();
+        origins.next = origin;
+        var queue = lane.backlog.queue;
+        try {
+            // The messages of a batch for OTLP share their time, so later rounds cannot fill it.
+            int laterBytes = (int) Math.min(queue.newBytes() / 4, byteStream ? Long.MAX_VALUE : lane.roundBytes);
+            writer.write(queue, Math.max(lane.lastRoundBytes - lane.roundBytes, laterBytes));
+            return true;
+        } catch (OutOfMemoryError error) {
+            callbacks.onInternalError(error);
+            return false;
+        }
+    }
+
+    private Lane laneOf(IpAddress source, int turn, boolean disturbing) {
+        var usual = settings.spread() ? active.get(turn) : laneOf(source);
+        if (!disturbing) {
+            return apart.isEmpty() ? usual : apart.getOrDefault(new ApartKey(source, turn), usual);
+        }
+        var own = new ApartKey(source, turn);
+        var common = new ApartKey(null, Math.floorMod(source.hashCode() + turn, COMMON_APART));
+        var key = apart.size() < APART_MAX || apart.containsKey(own) ? own : common;
+        var lane = apart.get(key);
+        if (lane == null) {
+            lane = new Lane(usual.backlog.endpoint(), key);
+            lane.earlier.addAll(replaced);
+            lane.earlier.add(usual);
+            lane.earlier.add(apart.getOrDefault(common, usual));
+            apart.put(key, lane);
+        }
+        lane.disturbedNanos = shared.loop.nowNanos();
+        return lane;
+    }
+
+    private Lane laneOf(IpAddress source) {
+        int bucket = Math.floorMod(HashKeys.mix(HashKeys.of(source)), SOURCE_BUCKETS);
+        var lane = byBucket[bucket];
+        if (lane == null) {
+            lane = choose(HashKeys.mix(bucket));
+            byBucket[bucket] = lane;
+        }
+        return lane;
+    }
+
+    /// By weighted rendezvous hashing, so that few sources move when a Director comes or goes.
+    private Lane choose(long hash) {
+        var chosen = active.getFirst();
+        double highest = Double.NEGATIVE_INFINITY;
+        for (var lane : active) {
+            double score = Math.log((HashKeys.mix(hash ^ lane.seed) >>> 11) * 0x1p-53) / lane.share;
+            if (score > highest) {
+                highest = score;
+                chosen = lane;
+            }
+        }
+        return chosen;
+    }
+
+    public void runPeriodicTasks() {
+        shared.countReceived();
+        long nowNanos = callbacks.nowNanos();
+
+        callbacks.onMessagesLost(
+                unreportedDrops, "they were dropped, as neither limits.queue_size nor a spool had room");
+        unreportedDrops = 0;
+        if (shared.isClosing()) {
+            lanes().forEach(lane -> lane.backlog.finish());
+        } else if (replaced.isEmpty()
+                && nowNanos - dealtNanos >= REDEAL_NANOS
+                && isOutdated()
+                && active.stream().allMatch(lane -> lane.backlog.isCalm())) {
+            deal();
+        }
+
+        replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        replaced.forEach(Lane::onQueueChanged);
+        replaced.removeIf(lane -> lane.backlog.isFinished());
+        active.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        List.copyOf(apart.values()).forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
+        apart.values().forEach(Lane::onQueueChanged);
+        apart.values().removeIf(lane -> lane.backlog.isEmpty() && nowNanos - lane.disturbedNanos >= APART_NANOS);
+    }
+
+    private boolean isOutdated() {
+        var selectable = directors.selectable();
+        return !selectable.isEmpty()
+                && (selectable.size() != active.size()
+                        || !active.stream().allMatch(lane -> lane.isAsDealt(selectable)));
+    }
+
+    private void deal() {
+        dealtNanos = callbacks.nowNanos();
+        active.forEach(lane -> lane.backlog.finish());
+        replaced.addAll(active);
+        active.clear();
+        Arrays.fill(byBucket, null);
+        directors.selectable().forEach(endpoint -> active.add(new Lane(endpoint, null)));
+        if (active.isEmpty()) {
+            active.add(new Lane(null, null));
+        }
+        turns.setReceivers(active, lane -> lane.share);
+        apart.forEach((key, lane) -> {
+            var home = (key.source == null || settings.spread()
+                            ? active.get(key.index % active.size())
+                            : laneOf(key.source))
+                    .home;
+            if (home != null) {
+                lane.backlog.moveTo(home);
+            }
+        });
+    }
+
+    private boolean mayUseActive() {
+        if (replaced.isEmpty()) {
+            return true;
+        }
+        boolean awaitsCloses =
+                callbacks.nowNanos() - dealtNanos < HANDOVER_NANOS && newBytes < queueBytes() / CRITICAL_SHARE;
+        return replaced.stream()
+                .allMatch(lane -> lane.backlog.letsOthersPass() || !awaitsCloses && !lane.backlog.hasWaiting());
+    }
+
+    private int queueBytes() {
+        return callbacks.isMemoryExhausted() ? Math.min(RESERVED_BYTES, shared.queueBytes) : shared.queueBytes;
+    }
+
+    /// Has Directors confirm what they have got, and stays usable.
+    public void requestConfirmations() {
+        apart.values().forEach(lane -> lane.backlog.requestConfirmation());
+        if (replaced.isEmpty() && inFlight() > 0) {
+            deal();
+        }
+    }
+
+    private void advance() {
+        lanes().forEach(lane -> lane.backlog.advance());
+    }
+
+    /// Leaves `director` at once, and returns how many connections it had.
+    public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        shared.countReceived();
+        return (int) lanes().filter(lane -> lane.backlog.cut(director, cause)).count();
+    }
+
+    /// How many backlogs have messages that are not confirmed.
+    public int inFlight() {
+        return (int) lanes().filter(lane -> !lane.backlog.isEmpty()).count();
+    }
+
+    public void measure(BacklogGauge gauge) {
+        lanes().map(lane -> lane.backlog)
+                .filter(Backlog::hasWaiting)
+                .forEach(backlog -> gauge.onWaiting(
+                        backlog, Math.max(backlog.overflow.usedTime(backlog), (double) newBytes / queueBytes())));
+    }
+
+    /// Leaves all that is not confirmed to the overflow. No other call may follow.
+    public void close() {
+        shared.countReceived();
+        lanes().forEach(lane -> lane.backlog.abort());
+    }
+
+    private Stream<Lane> lanes() {
+        return Stream.of(replaced, active, List.copyOf(apart.values())).flatMap(List::stream);
+    }
+
+    /// The backlog of the sources that were dealt to one Director, or were set apart.
+    private final class Lane implements BacklogOwner {
+        private final SyslogBacklog backlog;
+        private final @Nullable EndpointHealth home;
+        private final long seed;
+        private final int share;
+        private final @Nullable ApartKey key;
+        private final long createdNanos = callbacks.nowNanos();
+
+        /// Those that may have earlier messages of a source that was set apart.
+        private final List<Lane> earlier = new ArrayList<>(0);
+
+        private long disturbedNanos;
+        private int roundBytes;
+        private int lastRoundBytes;
+        private long countedBytes;
+
+        Lane(@Nullable EndpointHealth home, @Nullable ApartKey key) {
+            this.key = key;
+            this.home = home;
+            this.seed = home == null
+                    ? 0
+                    : HashKeys.mix(home.director().name().value().hashCode());
+            this.share = directors.share(home);
+            this.backlog = new SyslogBacklog(
+                    settings, callbacks, shared.accounting(directors), shared.policy.overflows.of(null), this);
+            if (home != null) {
+                backlog.moveTo(home);
+            }
+        }
+
+        boolean isAsDealt(List<EndpointHealth> selectable) {
+            return home != null
+                    && selectable.contains(home)
+                    && home.equals(backlog.endpoint())
+                    && share == directors.share(home);
+        }
+
+        void onEndOfRound() {
+            lastRoundBytes = roundBytes;
+            roundBytes = 0;
+            if (replaced.isEmpty() || key != null) {
+                backlog.advance();
+            } else {
+                advance();
+            }
+        }
+
+        /// Whether all backlogs together fill this part of the queue, and this one its share of that. So a Director
+        /// that is stuck takes no room from the sources of the others.
+        boolean exceeds(int part) {
+            onQueueChanged();
+            int bytes = queueBytes() / part;
+            return newBytes >= bytes && countedBytes * (active.size() + apart.size()) >= bytes;
+        }
+
+        @Override
+        public void onQueueChanged() {
+            newBytes += backlog.queue.newBytes() - countedBytes;
+            countedBytes = backlog.queue.newBytes();
+        }
+
+        @Override
+        public boolean isCritical() {
+            return exceeds(CRITICAL_SHARE);
+        }
+
+        @Override
+        public boolean followsAnother() {
+            if (!earlier.isEmpty()) {
+                earlier.removeIf(lane -> lane.backlog.earliestUnread(createdNanos + 1) - createdNanos > 0);
+                earlier.forEach(lane -> lane.backlog.requestConfirmation());
+            }
+            return !earlier.isEmpty() || !mayUseActive() && active.contains(this);
+        }
+
+        @Override
+        public boolean spoolEarlier() {
+            for (var lane : active.contains(this) ? replaced : earlier) {
+                if (hasEarlierWaiting(lane) && lane.spoolEarlier()) {
+                    lane.backlog.overflow.evict(lane.backlog);
+                    lane.onQueueChanged();
+                }
+                if (hasEarlierWaiting(lane)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean hasEarlierWaiting(Lane lane) {
+            return lane.backlog.hasWaiting() && lane.backlog.queue.next().arrivalNanos - createdNanos <= 0;
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return true;
+        }
+
+        @Override
+        public Feed feed() {
+            return Feed.DATAGRAMS;
+        }
+
+        @Override
+        public boolean setApart(IpAddress source) {
+            var own = laneOf(source, settings.spread() && key == null ? Math.max(0, active.indexOf(this)) : 0, true);
+            return key == null && !own.equals(this);
+        }
+
+        @Override
+        public BatchOrigins origins() {
+            return origins;
+        }
+
+        @Override
+        public boolean isClosing() {
+            return shared.isClosing();
+        }
+    }
+}
