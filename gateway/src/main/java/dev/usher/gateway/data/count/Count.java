@@ -28,7 +28,7 @@ public enum Count {
     ADOPTED,
     /// Removed from the spool after its replay.
     REPLAYED,
-    /// The part of [#DROPPED] that could not be read from the spool.
+    /// The part of [#DROPPED] that could not be read from the spool, or was deleted there.
     DAMAGED,
 
     BYTES_IN,

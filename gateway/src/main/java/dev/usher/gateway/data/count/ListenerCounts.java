@@ -125,6 +125,16 @@ public final class ListenerCounts {
         lose(Count.DROPPED, damaged + abandoned, trouble, null);
     }
 
+    /// Counts messages that were removed from the spool without a replay.
+    ///
+    /// @param code that of a [Trouble]
+    public synchronized void onDeletedFromSpool(long messages, String code) {
+        if (messages > 0) {
+            totals.add(Count.DAMAGED, messages);
+            lose(Count.DROPPED, messages, new Trouble(true, code, TrafficUnit.MESSAGES, null), null);
+        }
+    }
+
     /// Counts copies that are dropped as they are offered.
     public synchronized void onCopiesDropped(long copies) {
         totals.add(Count.RECEIVED, copies);

@@ -121,6 +121,11 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         listener.blame(loss(cause.code), cause, 0);
     }
 
+    /// Messages of `sender` stay refused while their Director accepts others, and are set aside for the first time.
+    public void onSetAside(Answered cause, long messages, IpAddress sender) {
+        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 0);
+    }
+
     /// The messages of an export will be sent again.
     public void onExportRefused(Answered cause) {
         listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1);

@@ -13,6 +13,7 @@ import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.DecisionRecord;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,9 +62,13 @@ final class SpoolReplays implements RelayGroup, Replays.Environment {
 
     @Override
     public Replay newReplay(SpoolQueue queue, Executor eventLoop) {
-        var router = new SpoolRouter(listener, state, queue.name);
+        var router = new SpoolRouter(listener, state, queue.id.target());
         return factory.apply(new SpoolReader(
-                queue, eventLoop, SyslogUpstream.receiptOf(listener.settings().protocol()), router::route));
+                Objects.requireNonNull(listener.spool),
+                queue,
+                eventLoop,
+                SyslogUpstream.receiptOf(listener.settings().protocol()),
+                router::route));
     }
 
     @Override

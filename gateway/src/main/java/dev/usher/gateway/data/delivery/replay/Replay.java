@@ -9,6 +9,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolChunk;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.List;
 /// rounds.
 /// *Confined to one event loop.*
 public abstract class Replay {
+
+    /// How long waiting messages wait for the last try of those whose room they need.
+    private static final long LAST_TRY_NANOS = Duration.ofSeconds(5).toNanos();
     protected final SpoolReader reader;
     protected final Ticker ticker;
 
@@ -53,6 +57,7 @@ public abstract class Replay {
     private final List<Runnable> drops = new ArrayList<>();
     private long offeredBytes;
     private long deletedBytes;
+    private long deletedNanos;
     private State state = State.GATHERING;
 
     private enum State {
@@ -67,6 +72,7 @@ public abstract class Replay {
     protected Replay(SpoolReader reader, Ticker ticker) {
         this.reader = reader;
         this.ticker = ticker;
+        this.deletedNanos = ticker.nanos();
     }
 
     /// Checks the timeouts and the Directors of its backlogs.
@@ -160,6 +166,7 @@ public abstract class Replay {
         }
         if (!chunks.isEmpty()) {
             reader.queue.confirm(chunks);
+            deletedNanos = ticker.nanos();
         }
     }
 
@@ -195,6 +202,10 @@ public abstract class Replay {
     /// Whether a listener that ends gains nothing by waiting for this replay.
     protected boolean isStuck() {
         return reader.isBlocked();
+    }
+
+    final boolean freesNoRoom() {
+        return reader.isBlocked() || ticker.nanos() - deletedNanos >= LAST_TRY_NANOS;
     }
 
     /// Releases all that it holds. What is not deleted stays in the spool.

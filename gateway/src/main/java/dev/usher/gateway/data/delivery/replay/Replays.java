@@ -32,7 +32,7 @@ public final class Replays {
 
     public void runPeriodicTasks() {
         for (var queue : spool.queues()) {
-            if (!finishing && queue.undeliveredMessages() > 0 && queue.replayPermit.tryAcquire()) {
+            if (!finishing && tryBegin(queue)) {
                 var replay = environment.newReplay(queue, task -> environment.execute(() -> guard(queue, task)));
                 replay.reader.onRead(replay::step);
                 running.put(queue, replay);
@@ -41,19 +41,44 @@ public final class Replays {
         check();
     }
 
+    private boolean tryBegin(SpoolQueue queue) {
+        if (queue.undeliveredMessages() == 0 || queue.replaySuspended || !queue.replayPermit.tryAcquire()) {
+            return false;
+        }
+        boolean due = !queue.id.isAside() || spool.aside.tryBeginRetry(queue);
+        if (!due) {
+            queue.replayPermit.release();
+        }
+        return due;
+    }
+
     /// To be called when routes may have changed.
     public void check() {
         for (var replay : List.copyOf(running.values())) {
-            var queue = replay.reader.queue;
-            guard(queue, () -> {
-                if (finishing
-                        ? replay.isIdle() || replay.isStuck()
-                        : replay.isIdle() && queue.undeliveredMessages() == 0) {
-                    end(queue);
-                } else {
-                    replay.check();
-                }
-            });
+            guard(replay.reader.queue, () -> check(replay, replay.reader.queue));
+        }
+    }
+
+    private void check(Replay replay, SpoolQueue queue) {
+        boolean stopped = replay.reader.isStopped();
+        if (replay.isIdle() && (stopped || queue.undeliveredMessages() == 0)) {
+            spool.aside.endRetry(queue, !finishing);
+            end(queue);
+        } else if (queue.replaySuspended || finishing && replay.isStuck()) {
+            end(queue);
+        } else if (spool.aside.givesWay(queue) && replay.freesNoRoom()) {
+            replay.close();
+            queue.evictOldest();
+            end(queue);
+        } else if (queue.id.isAside() && spool.aside.needsRoom() && replay.freesNoRoom()) {
+            end(queue);
+        } else {
+            // A retry leaves what is set aside meanwhile to the next one, and makes way for that of older messages.
+            if (queue.id.isAside()
+                    && (replay.reader.hasReachedEnd() || spool.aside.needsRoom() && !spool.aside.givesWay(queue))) {
+                replay.reader.stop();
+            }
+            replay.check();
         }
     }
 
@@ -71,6 +96,7 @@ public final class Replays {
         var ended = running.remove(queue);
         if (ended != null) {
             ended.close();
+            spool.aside.endRetry(queue, false);
             queue.replayPermit.release();
         }
     }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery.replay;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.spool.ClockRun;
+import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolChunk;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// as possibly duplicated if it is read again. *Confined to one event loop.*
 public final class SpoolReader {
     public final SpoolQueue queue;
+
+    final Spool spool;
 
     /// Runs tasks of the replay; if one fails, the replay begins again.
     public final Executor eventLoop;
@@ -39,6 +42,7 @@ public final class SpoolReader {
 
     private boolean reading;
     private boolean exhausted;
+    private boolean reachedEnd;
     private boolean stopped;
     private int rewinds;
 
@@ -47,10 +51,12 @@ public final class SpoolReader {
 
     /// @param routes returns null while an origin has no route
     public SpoolReader(
+            Spool spool,
             SpoolQueue queue,
             Executor eventLoop,
             Receipt receipt,
             Function<SpoolOrigin, @Nullable DirectorSelector> routes) {
+        this.spool = spool;
         this.queue = queue;
         this.eventLoop = eventLoop;
         this.receipt = receipt;
@@ -122,6 +128,7 @@ public final class SpoolReader {
     private void onChunk(@Nullable SpoolChunk chunk, boolean consumed) {
         reading = false;
         exhausted = chunk == null;
+        reachedEnd |= exhausted;
         if (chunk == null) {
             return;
         }
@@ -138,6 +145,11 @@ public final class SpoolReader {
     /// messages for which the barrier stood may have been appended since.
     boolean isAtEnd() {
         return stopped || exhausted && liftedBarriers == queue.liftedBarriers();
+    }
+
+    /// Whether a read has found nothing more, now or earlier.
+    boolean hasReachedEnd() {
+        return reachedEnd;
     }
 
     /// Allows a read after one that found nothing, if the queue has messages.
@@ -178,6 +190,7 @@ public final class SpoolReader {
     /// Begins again at the first batch that is not confirmed.
     public void rewind() {
         rewinds++;
+        reachedEnd = false;
         reading = false;
         head = null;
         batches.clear();

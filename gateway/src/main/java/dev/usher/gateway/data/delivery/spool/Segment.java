@@ -219,6 +219,10 @@ final class Segment {
         return messages - confirmed.messages;
     }
 
+    int confirmedBytes() {
+        return confirmed.offset - START.offset;
+    }
+
     boolean isConfirmed() {
         return confirmed.offset >= bytes;
     }
@@ -260,10 +264,15 @@ final class Segment {
 
     /// The next records. Of those that are confirmed it has only the templates, which later ones may need.
     Part peek() throws IOException {
-        var in = bytesAt(read.offset, READ_BYTES);
+        return peek(READ_BYTES);
+    }
+
+    /// The same with at most `readBytes`, unless the first record is larger.
+    Part peek(int readBytes) throws IOException {
+        var in = bytesAt(read.offset, readBytes);
         var first = SegmentFormat.readHeader(in, 0, marker);
-        int wanted = first == null ? READ_BYTES : Math.max(READ_BYTES, first.bytes());
-        in = wanted > READ_BYTES ? bytesAt(read.offset, wanted) : in;
+        int wanted = first == null ? readBytes : Math.max(readBytes, first.bytes());
+        in = wanted > readBytes ? bytesAt(read.offset, wanted) : in;
         return parse(in, in.limit() < wanted || read.offset + wanted >= bytes);
     }
 

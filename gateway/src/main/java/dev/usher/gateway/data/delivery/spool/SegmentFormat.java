@@ -25,6 +25,11 @@ final class SegmentFormat {
     private static final int FIXED_BODY_BYTES = 42;
     private static final int SENT_BEFORE = 1;
 
+    /// Begins a [SpoolBatch.Export]. It is the type and length of a NOOP in a PROXY header, which its readers ignore.
+    private static final String EXPORT_TLV = "\4\0\11";
+
+    private static final int EXPORT_BYTES = EXPORT_TLV.length() + Long.BYTES + 1;
+
     /// By their codes.
     private static final List<Kind> KINDS = List.of(Kind.LINES, Kind.OCTET_COUNTED, Kind.DATAGRAMS, Kind.TEMPLATES);
 
@@ -51,7 +56,8 @@ final class SegmentFormat {
 
     static int recordBytes(SpoolBatch batch) {
         int texts = batch.origin().serverName().length()
-                + batch.origin().proxyTlvs().length();
+                + batch.origin().proxyTlvs().length()
+                + (batch.export() == null ? 0 : EXPORT_BYTES);
         return HEADER_BYTES + FIXED_BODY_BYTES + texts + batch.payload().limit() + TRAILER_BYTES;
     }
 
@@ -63,7 +69,7 @@ final class SegmentFormat {
         writeAddress(out, origin.source(), origin.sourcePort());
         writeAddress(out, origin.destination(), origin.destinationPort());
         writeText(out, origin.serverName());
-        writeText(out, origin.proxyTlvs());
+        writeTlvs(out, origin.proxyTlvs(), batch.export());
         int end = out.put(batch.payload().duplicate()).position();
 
         out.position(start).putLong(marker).putInt(end + TRAILER_BYTES - start);
@@ -105,7 +111,29 @@ final class SegmentFormat {
         boolean sent = (body.get() & SENT_BEFORE) != 0 || sentBefore;
         var origin = new SpoolOrigin(
                 readAddress(body), body.getChar(), readAddress(body), body.getChar(), readText(body), readText(body));
-        return new SpoolBatch(origin, kind, header.arrivalMillis, sent, header.messages, body.slice());
+        var tlvs = origin.proxyTlvs();
+        if (tlvs.length() < EXPORT_BYTES || !tlvs.startsWith(EXPORT_TLV)) {
+            return new SpoolBatch(origin, kind, header.arrivalMillis, sent, header.messages, body.slice());
+        }
+        int stamp = body.position() - tlvs.length() + EXPORT_TLV.length();
+        var export = new SpoolBatch.Export(body.getLong(stamp), body.get(stamp + Long.BYTES) != 0);
+        return new SpoolBatch(
+                origin.withProxyTlvs(tlvs.substring(EXPORT_BYTES)),
+                kind,
+                header.arrivalMillis,
+                sent,
+                header.messages,
+                body.slice(),
+                export);
+    }
+
+    private static void writeTlvs(ByteBuffer out, String tlvs, SpoolBatch.@Nullable Export export) {
+        out.putChar((char) (tlvs.length() + (export == null ? 0 : EXPORT_BYTES)));
+        if (export != null) {
+            out.put(EXPORT_TLV.getBytes(StandardCharsets.ISO_8859_1));
+            out.putLong(export.stamp()).put((byte) (export.refused() ? 1 : 0));
+        }
+        out.put(tlvs.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /// The messages of a segment that ends with these bytes; negative if they are no trailer.

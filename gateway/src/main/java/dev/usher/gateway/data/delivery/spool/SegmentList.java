@@ -16,6 +16,9 @@ final class SegmentList {
     /// For so many seconds a segment that cannot be opened holds later ones back.
     private static final int HOLD_SECONDS_MAX = 300;
 
+    /// A spool can have many side queues, and the replay of each keeps at least one read in memory.
+    private static final int SIDE_READ_BYTES = 16 << 10;
+
     final SegmentWriter writer;
 
     /// The first segment that another process owns, or that cannot be opened yet. Those after it wait, for the order.
@@ -28,7 +31,15 @@ final class SegmentList {
     /// For each segment that could not be opened or read the last time, the second of its first failure.
     private final Map<SegmentName, Long> failingSince = new HashMap<>();
 
-    SegmentList(SpoolDisk disk, String queue) {
+    private final boolean main;
+
+    /// What was moved or given up, and is still in these segments.
+    private long leftMessages;
+
+    private long leftBytes;
+
+    SegmentList(SpoolDisk disk, QueueName queue) {
+        this.main = queue.isMain();
         this.disk = disk;
         this.writer = new SegmentWriter(disk, queue, segments);
     }
@@ -106,7 +117,7 @@ final class SegmentList {
     }
 
     private SpoolChunk read(Segment segment, boolean consume) throws IOException {
-        var part = segment.peek();
+        var part = main ? segment.peek() : segment.peek(SIDE_READ_BYTES);
         failingSince.remove(segment.name);
         if (consume || part.batches().isEmpty()) {
             segment.advancePast(part);
@@ -120,8 +131,8 @@ final class SegmentList {
         for (var receipt : receipts) {
             var segment = receipt.segment;
             int messages = segment.confirm(receipt.end);
-            disk.written += segment.unwritten == null ? 0 : messages;
-            disk.replayed += messages - receipt.damagedMessages;
+            writer.countWritten(segment.unwritten == null ? 0 : messages);
+            disk.replayed += messages - receipt.damagedMessages - takeLeft(messages - receipt.damagedMessages);
             disk.damaged += receipt.damagedMessages;
             if (receipt.damagedMessages > 0) {
                 disk.reportLoss(receipt.damagedMessages, segment.name.file().getFileName() + " is damaged");
@@ -129,6 +140,37 @@ final class SegmentList {
             changed.add(segment);
         }
         changed.forEach(segment -> disk.runNow(() -> saveOrDelete(segment)));
+    }
+
+    /// @param copiedBytes what the caller has added to [SpoolDisk#copiedBytes]
+    void onLeftEarly(long messages, long copiedBytes) {
+        leftMessages += messages;
+        leftBytes += copiedBytes;
+    }
+
+    private long takeLeft(long messagesMax) {
+        long messages = Math.min(messagesMax, leftMessages);
+        long bytes = messages == leftMessages ? leftBytes : leftBytes * messages / leftMessages;
+        leftMessages -= messages;
+        leftBytes -= bytes;
+        disk.copiedBytes.addAndGet(-bytes);
+        return messages;
+    }
+
+    /// What has left early is found again, as it would be by the next process.
+    void rewind() {
+        disk.adopted += takeLeft(leftMessages);
+        segments.values().forEach(Segment::rewind);
+    }
+
+    void evictFirst() throws IOException {
+        if (!segments.isEmpty()) {
+            var segment = segments.firstEntry().getValue();
+            int messages = segment.confirm(segment.end());
+            disk.evicted += messages;
+            disk.reportLoss(messages, "they were set aside, and waiting messages need their room");
+            saveOrDelete(segment);
+        }
     }
 
     private void saveOrDelete(Segment segment) throws IOException {

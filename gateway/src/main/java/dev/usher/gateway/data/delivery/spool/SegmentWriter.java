@@ -21,7 +21,7 @@ final class SegmentWriter {
     private static final int CLOCK_STEPS_MAX = 65_535;
 
     private final SpoolDisk disk;
-    private final String queue;
+    private final QueueName queue;
     private final NavigableMap<Path, Segment> segments;
 
     /// Those that the current segment has. Each segment repeats them, as earlier ones are deleted.
@@ -39,7 +39,7 @@ final class SegmentWriter {
     private long steppedMillis;
     private @Nullable Segment current;
 
-    SegmentWriter(SpoolDisk disk, String queue, NavigableMap<Path, Segment> segments) {
+    SegmentWriter(SpoolDisk disk, QueueName queue, NavigableMap<Path, Segment> segments) {
         this.disk = disk;
         this.queue = queue;
         this.segments = segments;
@@ -57,7 +57,7 @@ final class SegmentWriter {
 
     /// The payload is needed until [#flush].
     void add(SpoolBatch batch, List<SpoolBatch> templates) {
-        if ((current == null ? 0 : current.bytes) + groupBytes >= disk.segmentBytes()) {
+        if ((current == null ? 0 : current.bytes) + groupBytes >= segmentBytes()) {
             flush();
             endSegment();
         }
@@ -86,6 +86,16 @@ final class SegmentWriter {
         }
     }
 
+    /// Each Device's queue keeps the replayed part of one segment.
+    private long segmentBytes() {
+        return queue.device() == null ? disk.segmentBytes() : Math.max(4096, disk.segmentBytes() / 32);
+    }
+
+    /// The messages of a side queue were counted when they entered the main one.
+    void countWritten(int messages) {
+        disk.written += queue.isMain() ? messages : 0;
+    }
+
     void endSegment() {
         current = null;
         writtenTemplates.clear();
@@ -110,7 +120,7 @@ final class SegmentWriter {
         int messages = group.stream().mapToInt(SpoolBatch::messages).sum();
         if (disk.writeFault == null && tryWrite(segment, segment.bytes, bytes)) {
             current = segment;
-            disk.written += messages;
+            countWritten(messages);
         } else {
             endSegment();
             segment = newSegment();
@@ -142,14 +152,14 @@ final class SegmentWriter {
                 }
                 segment.unwritten = null;
                 segment.saveCursor();
-                disk.written += segment.unconfirmedMessages();
+                countWritten(segment.unconfirmedMessages());
             }
         }
         return true;
     }
 
     private Segment newSegment() {
-        var name = disk.locks.nextName(queue, clockSteps);
+        var name = disk.locks.nextName(queue.toString(), clockSteps);
         return new Segment(name, name.marker(), false, disk.storage, disk.reader);
     }
 
@@ -171,7 +181,7 @@ final class SegmentWriter {
         try {
             disk.storage.write(file, offset, bytes);
             if (offset == 0) {
-                disk.unsyncedFolders.addAll(List.of(disk.folder.resolve(queue), disk.folder));
+                disk.unsyncedFolders.addAll(List.of(segment.name.folder(), disk.folder));
             }
             return true;
         } catch (IOException failure) {

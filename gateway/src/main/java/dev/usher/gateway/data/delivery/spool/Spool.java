@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
 import java.io.IOException;
@@ -26,20 +27,23 @@ public final class Spool {
 
     public final SpoolFolder folder;
     public final ConnectionOrder connections = new ConnectionOrder();
+    public final SideQueues sideQueues;
+    public final AsideSchedule aside;
     private final SpoolDisk disk;
 
-    /// At most one for each target that the listener has had.
+    /// For each target that the listener has had, a main queue and a limited number of side queues.
     private final Map<String, SpoolQueue> queues = new ConcurrentHashMap<>();
 
     private final SpoolSync sync;
     private volatile @Nullable ForeignSpoolException refusal;
-    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, Long.MAX_VALUE);
+    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, 0, Long.MAX_VALUE);
     private long foreignBytes;
     /// The counts that the ledger knows.
     private Counts reported = counts;
     private @Nullable ListenerCounts ledger;
 
-    private record Counts(long adopted, long written, long replayed, long damaged, long abandoned, long oldestMillis) {}
+    private record Counts(
+            long adopted, long written, long replayed, long damaged, long abandoned, long evicted, long oldestMillis) {}
 
     /// Blocks until it knows its backlog. A failure of the disk shows in its status.
     ///
@@ -54,6 +58,8 @@ public final class Spool {
         this.folder = folder;
         this.disk = new SpoolDisk(folder.path(), environment, this::publish);
         this.sync = new SpoolSync(disk, queues.values());
+        this.sideQueues = new SideQueues(disk, queues, sync);
+        this.aside = new AsideSchedule(disk, queues.values(), environment.ticker());
         resize(sizeBytes);
         disk.run(() -> checkAnd(() -> {})).join();
     }
@@ -86,7 +92,7 @@ public final class Spool {
 
     /// @param name that of its folder
     public SpoolQueue queue(String name) {
-        return queues.computeIfAbsent(name, _ -> new SpoolQueue(disk, name));
+        return sideQueues.queue(name);
     }
 
     public Collection<SpoolQueue> queues() {
@@ -95,8 +101,7 @@ public final class Spool {
 
     public SpoolStatus status(boolean orphaned) {
         var now = counts;
-        long appended =
-                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum();
+        long appended = appendedMessages();
         return new SpoolStatus(
                 folder.listener(),
                 folder.protocol(),
@@ -104,20 +109,27 @@ public final class Spool {
                 orphaned,
                 disk.sizeBytes,
                 disk.usedBytes.get(),
-                now.adopted + now.written - now.replayed - now.damaged,
+                now.adopted + now.written - now.replayed - now.damaged - now.evicted,
                 appended - now.written - now.abandoned,
                 now.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(now.oldestMillis),
                 now.adopted,
                 now.written,
-                now.replayed,
+                now.replayed + now.evicted,
                 now.damaged,
-                now.abandoned + disk.refused.get(),
+                now.abandoned + now.evicted + disk.refused.get(),
                 disk.fault());
+    }
+
+    private long appendedMessages() {
+        return queues().stream()
+                .filter(queue -> queue.id.isMain())
+                .mapToLong(SpoolQueue::appendedMessages)
+                .sum();
     }
 
     /// Whether an earlier process that still runs has messages here.
     public boolean awaitsPredecessor() {
-        return queues().stream().anyMatch(queue -> queue.messagesAhead(null) == Long.MAX_VALUE);
+        return queues().stream().anyMatch(queue -> !queue.id.isAside() && queue.messagesAhead(null) == Long.MAX_VALUE);
     }
 
     /// Runs `read` once no other process reads the listener's UDP sockets, or after ten seconds. If two read at once,
@@ -172,8 +184,7 @@ public final class Spool {
                 sync.syncNow();
             }
         }
-        disk.abandoned =
-                queues().stream().mapToLong(SpoolQueue::appendedMessages).sum() - disk.written;
+        disk.abandoned = appendedMessages() - disk.written;
         disk.reportLoss(disk.abandoned, "they could not be written before the shutdown");
         long unsynced = sync.unsyncedMessages();
         if (unsynced > 0) {
@@ -208,6 +219,7 @@ public final class Spool {
         queues().forEach(SpoolQueue::write);
         try {
             adoptSegments();
+            sideQueues.removeEmpty();
         } finally {
             syncStep.run();
         }
@@ -247,10 +259,20 @@ public final class Spool {
 
     private void publish() {
         long oldest = Long.MAX_VALUE;
+        // A message that another process has moved must show in its Device's queue before the main one seems empty.
         for (var queue : queues()) {
-            oldest = Math.min(oldest, queue.publish());
+            if (!queue.id.isMain()) {
+                long ofQueue = queue.publish();
+                oldest = queue.id.isAside() ? oldest : Math.min(oldest, ofQueue);
+            }
         }
-        var now = new Counts(disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, oldest);
+        for (var queue : queues()) {
+            oldest = queue.id.isMain() ? Math.min(oldest, queue.publish()) : oldest;
+        }
+        sideQueues.publish();
+        aside.publish();
+        var now = new Counts(
+                disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, disk.evicted, oldest);
         if (ledger != null) {
             ledger.onSpoolChanged(
                     now.adopted - reported.adopted,
@@ -258,6 +280,7 @@ public final class Spool {
                     now.replayed - reported.replayed,
                     now.damaged - reported.damaged,
                     now.abandoned - reported.abandoned);
+            ledger.onDeletedFromSpool(now.evicted - reported.evicted, Trouble.GIVEN_UP);
             reported = now;
         }
         counts = now;

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// Messages of one origin that are stored together, under one checksum.
 ///
@@ -8,8 +9,24 @@ import java.nio.ByteBuffer;
 /// @param sentBefore whether a Director may have got them already
 /// @param messages 0 for templates
 /// @param payload from index 0 to its limit
+/// @param export null unless they were on their way by OTLP
 public record SpoolBatch(
-        SpoolOrigin origin, Kind kind, long arrivalMillis, boolean sentBefore, int messages, ByteBuffer payload) {
+        SpoolOrigin origin,
+        Kind kind,
+        long arrivalMillis,
+        boolean sentBefore,
+        int messages,
+        ByteBuffer payload,
+        @Nullable Export export) {
+
+    public SpoolBatch(
+            SpoolOrigin origin, Kind kind, long arrivalMillis, boolean sentBefore, int messages, ByteBuffer payload) {
+        this(origin, kind, arrivalMillis, sentBefore, messages, payload, null);
+    }
+
+    /// @param stamp the time of the first message in nanoseconds since the epoch; each further one has the next
+    /// @param refused whether a Director has refused them, which may have stored some all the same
+    public record Export(long stamp, boolean refused) {}
 
     /// How the payload is divided.
     public enum Kind {
@@ -29,7 +46,20 @@ public record SpoolBatch(
     }
 
     public SpoolBatch arrivedAt(long epochMillis) {
-        return new SpoolBatch(origin, kind, epochMillis, sentBefore, messages, payload);
+        return new SpoolBatch(origin, kind, epochMillis, sentBefore, messages, payload, export);
+    }
+
+    /// A copy that outlasts this batch's payload.
+    SpoolBatch lastMessage() {
+        var last = new int[2];
+        forEachMessage((start, length) -> {
+            last[0] = last[1];
+            last[1] = start + length + (kind == Kind.LINES ? 1 : 0);
+        });
+        var copy = new byte[last[1] - last[0]];
+        payload.get(last[0], copy);
+        var ofLast = export == null ? null : new Export(export.stamp + messages - 1, export.refused);
+        return new SpoolBatch(origin, kind, arrivalMillis, sentBefore, 1, ByteBuffer.wrap(copy), ofLast);
     }
 
     public void forEachMessage(MessageVisitor visitor) {

@@ -33,6 +33,9 @@ final class SpoolDisk {
     final AtomicLong pendingBytes = new AtomicLong();
     final AtomicLong usedBytes = new AtomicLong();
 
+    /// What is stored twice for a moment, as it moves to another queue.
+    final AtomicLong copiedBytes = new AtomicLong();
+
     /// Messages that were never appended, for lack of room.
     final AtomicLong refused = new AtomicLong();
 
@@ -66,6 +69,9 @@ final class SpoolDisk {
     long written;
     long replayed;
     long damaged;
+
+    /// Messages that were aside, and were deleted for their room without a last try.
+    long evicted;
 
     /// Messages that were appended, and could not be written before the end.
     long abandoned;
@@ -118,7 +124,7 @@ final class SpoolDisk {
 
     /// Once, and again after half of it has been free.
     private void warnIfFull() {
-        long used = usedBytes.get();
+        long used = occupiedBytes();
         if (!loggedFull && used > 0 && used >= sizeBytes) {
             loggedFull = true;
             log.log(
@@ -131,11 +137,15 @@ final class SpoolDisk {
         }
     }
 
+    long occupiedBytes() {
+        return usedBytes.get() - copiedBytes.get();
+    }
+
     boolean hasRoom(boolean closing) {
         long pending = pendingBytes.get();
         return writeFault == null
                 && pending < PENDING_BYTES_MAX
-                && usedBytes.get() + pending < sizeBytes + (closing ? RESERVE_BYTES : 0);
+                && occupiedBytes() + pending < sizeBytes + (closing ? RESERVE_BYTES : 0);
     }
 
     /// Small enough to free space soon, and large enough for a start to open few files.

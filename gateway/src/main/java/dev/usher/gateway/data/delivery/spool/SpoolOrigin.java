@@ -15,4 +15,8 @@ public record SpoolOrigin(
         String proxyTlvs) {
     /// Stands for what several Devices share. It is never stored.
     public static final SpoolOrigin NONE = new SpoolOrigin(IpAddress.v4(0), 0, IpAddress.v4(0), 0, "", "");
+
+    SpoolOrigin withProxyTlvs(String tlvs) {
+        return new SpoolOrigin(source, sourcePort, destination, destinationPort, serverName, tlvs);
+    }
 }

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class SpoolQueue {
     private static final int SOURCE_BUCKETS = 4096;
 
     public final String name;
+    public final QueueName id;
 
     /// Held by the event loop that replays.
     public final Semaphore replayPermit = new Semaphore(1);
@@ -36,14 +38,22 @@ public final class SpoolQueue {
     /// What the replay has read for each flow session, until the live session takes it. The replay limits it.
     public final Map<Object, SpoolBatch> replayedTemplates = new ConcurrentHashMap<>();
 
+    /// While this is set, its replay ends and gives up the permit, and no other begins.
+    public volatile boolean replaySuspended;
+
+    /// The queues of single Devices, whose messages come before theirs in this one.
+    final Map<IpAddress, SpoolQueue> ofDevices = new ConcurrentHashMap<>();
+
     final SegmentList segments;
+
+    private final @Nullable SpoolQueue main;
     private final SpoolDisk disk;
 
     /// For each hash of a source, how many messages had been appended with its last one.
-    private final AtomicLongArray lastOfSource = new AtomicLongArray(SOURCE_BUCKETS);
+    private final AtomicLongArray lastOfSource;
 
     /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
-    private final AtomicIntegerArray barriers = new AtomicIntegerArray(SOURCE_BUCKETS);
+    private final AtomicIntegerArray barriers;
 
     /// For each open connection, how many of its backlogs may append further lines of an event.
     private final Map<SpoolOrigin, Integer> openEvents = new ConcurrentHashMap<>();
@@ -69,6 +79,7 @@ public final class SpoolQueue {
     private volatile long readToEnd;
 
     private volatile Passed passed = Passed.NONE;
+    private volatile @Nullable SpoolBatch newest;
 
     /// So many of the appended messages can no longer be overtaken, except those of the `waiting` hashes of sources.
     private record Passed(long messages, BitSet waiting) {
@@ -86,10 +97,35 @@ public final class SpoolQueue {
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
     private record Backlog(long delivered, long adopted, boolean blocked, ArrivalSpan span, long rewinds) {}
 
-    SpoolQueue(SpoolDisk disk, String name) {
+    /// @param main null unless this is a side queue, which nothing bypasses and so need not tell sources apart
+    SpoolQueue(SpoolDisk disk, QueueName id, @Nullable SpoolQueue main) {
         this.disk = disk;
-        this.name = name;
-        this.segments = new SegmentList(disk, name);
+        this.id = id;
+        this.name = id.toString();
+        this.main = main;
+        this.lastOfSource = new AtomicLongArray(main == null ? SOURCE_BUCKETS : 0);
+        this.barriers = new AtomicIntegerArray(lastOfSource.length());
+        this.segments = new SegmentList(disk, id);
+    }
+
+    /// That of its target.
+    public SpoolQueue main() {
+        return main == null ? this : main;
+    }
+
+    /// The queues of single Devices of its target.
+    public Collection<SpoolQueue> deviceQueues() {
+        return main().ofDevices.values();
+    }
+
+    /// The last message for OTLP that this process has written to it, if any.
+    public @Nullable SpoolBatch newest() {
+        return newest;
+    }
+
+    /// The unit in which room becomes free.
+    public long segmentBytes() {
+        return disk.segmentBytes();
     }
 
     /// @param closing whether the listener ends, which may exceed the size somewhat
@@ -99,13 +135,13 @@ public final class SpoolQueue {
 
     /// Whether it lacks room for longer than the next write takes.
     public boolean isFull() {
-        return !isWritable() || disk.usedBytes.get() + disk.pendingBytes.get() >= disk.sizeBytes;
+        return !isWritable() || disk.occupiedBytes() + disk.pendingBytes.get() >= disk.sizeBytes;
     }
 
     /// Whether what is stored and what waits to be written take at least three quarters of the size.
     public boolean isNearlyFull() {
         long size = disk.sizeBytes;
-        return disk.usedBytes.get() + disk.pendingBytes.get() >= size - size / 4;
+        return disk.occupiedBytes() + disk.pendingBytes.get() >= size - size / 4;
     }
 
     /// Of all queues of the spool together.
@@ -133,7 +169,10 @@ public final class SpoolQueue {
         pending.add(new Pending(batch, templates, release, disk.clock.steppedMillis()));
         pendingBytes += bytes;
         disk.pendingBytes.addAndGet(bytes);
-        lastOfSource.set(bucket(batch.origin().source()), appended.addAndGet(batch.messages()));
+        long last = appended.addAndGet(batch.messages());
+        if (main == null) {
+            lastOfSource.set(bucket(batch.origin().source()), last);
+        }
     }
 
     /// Counts messages that were given up because there was no room.
@@ -160,9 +199,26 @@ public final class SpoolQueue {
     /// @param source null for any
     public long messagesAhead(@Nullable IpAddress source) {
         var now = backlog;
-        long last = source == null ? appended.get() : lastOfSource.get(bucket(source));
+        long last = source == null || main != null ? appended.get() : lastOfSource.get(bucket(source));
         long delivered = Math.max(now.delivered, passed.of(source));
-        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
+        long ahead = now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
+        // These are read last, as messages move there before they count as delivered here.
+        return Math.max(ahead, messagesInDeviceQueue(source));
+    }
+
+    /// The same for the queue of `source` alone; for null, the most in any Device's queue.
+    public long messagesInDeviceQueue(@Nullable IpAddress source) {
+        if (ofDevices.isEmpty()) {
+            return 0;
+        }
+        if (source == null) {
+            return ofDevices.values().stream()
+                    .mapToLong(each -> each.messagesAhead(null))
+                    .max()
+                    .orElse(0);
+        }
+        var own = ofDevices.get(source);
+        return own == null ? 0 : own.messagesAhead(null);
     }
 
     /// Those that this process has to deliver.
@@ -186,7 +242,7 @@ public final class SpoolQueue {
 
     /// Whether the replay of `source` would overtake messages that never entered the spool.
     public boolean hasBarrier(IpAddress source) {
-        return barriers.get(bucket(source)) > 0;
+        return main == null && barriers.get(bucket(source)) > 0;
     }
 
     /// Keeps the replay of the last event of `origin` waiting, until [#endEvent].
@@ -274,8 +330,30 @@ public final class SpoolQueue {
         disk.execute(() -> {
             rewindsDone++;
             readToEnd = 0;
-            segments.all().forEach(Segment::rewind);
+            segments.rewind();
         });
+    }
+
+    /// Notes messages that its replay has given up and counted, and that stay on disk until their chunk is confirmed.
+    public void onGivenUp(int messages) {
+        disk.execute(() -> {
+            disk.replayed += messages;
+            segments.onLeftEarly(messages, 0);
+        });
+    }
+
+    /// Drops its first segment. The caller holds the permit, and runs no replay.
+    public void evictOldest() {
+        disk.execute(segments::evictFirst);
+    }
+
+    /// Whether all that was appended would outlast a power failure, or is confirmed.
+    boolean isSynced() {
+        return stored == appended.get()
+                && segments.all().stream()
+                        .allMatch(each -> each.isWritten()
+                                && each.isSynced()
+                                && !disk.unsyncedFolders.contains(each.name.folder()));
     }
 
     void write() {
@@ -293,6 +371,9 @@ public final class SpoolQueue {
             stored += each.batch.messages();
         }
         segments.writer.flush();
+        if (!taken.isEmpty() && taken.getLast().batch.export() != null) {
+            newest = taken.getLast().batch.lastMessage();
+        }
         taken.forEach(each -> each.release.run());
         disk.pendingBytes.addAndGet(-bytes);
     }

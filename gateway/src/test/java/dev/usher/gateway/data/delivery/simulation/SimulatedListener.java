@@ -76,10 +76,12 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
     public final Replay newReplay(SpoolQueue queue, Executor eventLoop) {
         var selectors = process.routes.new Selectors();
         return newReplay(new SpoolReader(
+                Objects.requireNonNull(process.spool()),
                 queue,
                 eventLoop,
                 SyslogUpstream.receiptOf(settings.protocol()),
-                origin -> selectors.of(!queue.name.equals("default") && process.routes.hasOwnRoute(origin.source()))));
+                origin -> selectors.of(
+                        !queue.id.target().equals("default") && process.routes.hasOwnRoute(origin.source()))));
     }
 
     @Override

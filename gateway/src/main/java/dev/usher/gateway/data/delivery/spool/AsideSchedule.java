@@ -1,0 +1,134 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.foundation.time.Ticker;
+import java.time.Duration;
+/// Says when the messages that a spool has set aside are tried again, and when they give way to waiting ones.
+/// *Thread-safe:* one monitor.
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+public final class AsideSchedule {
+
+    /// For each level.
+    private static final List<Duration> INTERVALS = List.of(
+            Duration.ofSeconds(30),
+            Duration.ofMinutes(4),
+            Duration.ofMinutes(15),
+            Duration.ofHours(1),
+            Duration.ofHours(1));
+
+    /// Less than this part of the spool is not worth dropping.
+    private static final int KEPT_SHARE = 256;
+
+    /// A disk that has taken no write for this long counts as full.
+    private static final long FAULT_NANOS_MAX = Duration.ofSeconds(30).toNanos();
+
+    private final SpoolDisk disk;
+    private final Collection<SpoolQueue> queues;
+    private final Ticker ticker;
+
+    /// Only queues that have messages.
+    private final Map<SpoolQueue, Long> dueNanos = new LinkedHashMap<>();
+
+    /// At most one for each target, or two levels would pass messages back and forth.
+    private final Map<String, SpoolQueue> retried = new HashMap<>();
+
+    private volatile @Nullable SpoolQueue givingWay;
+    private volatile long writableNanos;
+
+    /// @param queues a live view
+    AsideSchedule(SpoolDisk disk, Collection<SpoolQueue> queues, Ticker ticker) {
+        this.disk = disk;
+        this.queues = queues;
+        this.ticker = ticker;
+        this.writableNanos = ticker.nanos();
+    }
+
+    /// Returns whether the caller is to replay `queue` now, until [#endRetry]. Higher levels are older, and go first.
+    public synchronized boolean tryBeginRetry(SpoolQueue queue) {
+        var target = queue.id.target();
+        boolean isNext = givingWay != null
+                ? givesWay(queue)
+                : isDue(queue)
+                        && dueNanos.keySet().stream()
+                                .noneMatch(other -> isDue(other)
+                                        && other.id.target().equals(target)
+                                        && other.id.asideLevel() > queue.id.asideLevel());
+        return isNext && retried.putIfAbsent(target, queue) == null;
+    }
+
+    private boolean isDue(SpoolQueue queue) {
+        var due = dueNanos.get(queue);
+        return due != null && ticker.nanos() - due >= 0;
+    }
+
+    /// @param complete whether each message has had its try
+    public synchronized void endRetry(SpoolQueue queue, boolean complete) {
+        if (retried.remove(queue.id.target(), queue) && complete) {
+            dueNanos.remove(queue);
+        }
+    }
+
+    /// Makes all that is aside due.
+    public synchronized void retryNow() {
+        dueNanos.replaceAll((_, _) -> ticker.nanos());
+    }
+
+    /// Whether waiting messages need the room of some that are aside.
+    public boolean needsRoom() {
+        return givingWay != null;
+    }
+
+    /// Whether those are the first ones of `queue`.
+    public boolean givesWay(SpoolQueue queue) {
+        return queue.equals(givingWay);
+    }
+
+    public boolean isDiskFull() {
+        return disk.writeFault != null && ticker.nanos() - writableNanos >= FAULT_NANOS_MAX;
+    }
+
+    /// To be called on the spool's thread after each task.
+    synchronized void publish() {
+        if (disk.writeFault == null) {
+            writableNanos = ticker.nanos();
+        }
+        dueNanos.keySet().removeIf(queue -> queue.segments.all().isEmpty());
+        for (var queue : queues) {
+            if (queue.id.isAside() && !queue.segments.all().isEmpty()) {
+                // What an earlier process has left may have waited long enough.
+                int level = first(queue).adopted ? 1 : queue.id.asideLevel();
+                dueNanos.putIfAbsent(
+                        queue, ticker.nanos() + INTERVALS.get(level - 1).toNanos());
+            }
+        }
+        givingWay = dueNanos.isEmpty() || !lacksRoom()
+                ? null
+                : Collections.min(dueNanos.keySet(), Comparator.comparingLong(queue -> first(queue).oldestMillis));
+    }
+
+    /// The last segment's worth of room takes new messages while the oldest ones have their last try.
+    private boolean lacksRoom() {
+        long asideBytes = 0;
+        long usedBytes = disk.occupiedBytes();
+        for (var queue : dueNanos.keySet()) {
+            asideBytes += queue.segments.all().stream()
+                    .mapToLong(segment -> segment.bytes)
+                    .sum();
+            usedBytes -= first(queue).confirmedBytes();
+        }
+        boolean hasWaiting = queues.stream().anyMatch(queue -> !queue.id.isAside() && queue.undeliveredMessages() > 0);
+        return asideBytes >= disk.sizeBytes / KEPT_SHARE
+                && usedBytes >= disk.sizeBytes - (hasWaiting ? disk.segmentBytes() : 0);
+    }
+
+    private static Segment first(SpoolQueue queue) {
+        return queue.segments.all().iterator().next();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.HexFormat;
+/// The name of a queue's folder. A target has its main queue, and side queues to which replays move messages.
+///
+/// @param device null unless it is the queue of one Device
+/// @param asideLevel 0 unless its messages are set aside; a higher level is tried more rarely
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+public record QueueName(String target, @Nullable IpAddress device, int asideLevel) {
+
+    /// The last two levels take turns, as a retry moves what stays refused to another queue.
+    static final int LEVEL_MAX = 5;
+
+    private static final Pattern SIDE =
+            Pattern.compile("([^+]+)\\+(?:aside-([1-5])|device-([0-9a-f]{16})([0-9a-f]{16}))");
+
+    public static QueueName parse(String folder) {
+        var side = SIDE.matcher(folder);
+        if (!side.matches()) {
+            return new QueueName(folder, null, 0);
+        }
+        if (side.group(2) != null) {
+            return new QueueName(side.group(1), null, Integer.parseInt(side.group(2)));
+        }
+        var device = new IpAddress(
+                HexFormat.fromHexDigitsToLong(side.group(3)), HexFormat.fromHexDigitsToLong(side.group(4)));
+        return new QueueName(side.group(1), device, 0);
+    }
+
+    public boolean isMain() {
+        return device == null && !isAside();
+    }
+
+    public boolean isAside() {
+        return asideLevel > 0;
+    }
+
+    public QueueName ofDevice(IpAddress source) {
+        return new QueueName(target, source, 0);
+    }
+
+    /// The queue for those of its messages that stay refused.
+    public QueueName nextAside() {
+        return new QueueName(target, null, asideLevel == LEVEL_MAX ? LEVEL_MAX - 1 : asideLevel + 1);
+    }
+
+    @Override
+    public String toString() {
+        if (device != null) {
+            return target + "+device-" + HexFormat.of().toHexDigits(device.high())
+                    + HexFormat.of().toHexDigits(device.low());
+        }
+        return isAside() ? target + "+aside-" + asideLevel : target;
+    }
+}

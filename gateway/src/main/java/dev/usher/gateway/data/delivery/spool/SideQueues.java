@@ -1,0 +1,105 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.List;
+/// Moves messages between the queues of a spool: to that of one Device, so that they hold up no other, or aside.
+///
+/// A move appends a copy. The original is deleted in its turn, once the copy is synced, and the two count as one
+/// message meanwhile. *Thread-safe:* the monitor keeps a queue from being removed while it gets a copy.
+import java.util.Map;
+
+public final class SideQueues {
+
+    /// For each target. Each has a replay with at least one record in memory, and a file to sync.
+    static final int DEVICE_QUEUES_MAX = 256;
+
+    private final SpoolDisk disk;
+    private final Map<String, SpoolQueue> queues;
+    private final SpoolSync sync;
+    private volatile long moves;
+    private volatile long syncedMoves;
+
+    SideQueues(SpoolDisk disk, Map<String, SpoolQueue> queues, SpoolSync sync) {
+        this.disk = disk;
+        this.queues = queues;
+        this.sync = sync;
+    }
+
+    /// Creates it if it is missing.
+    SpoolQueue queue(String folder) {
+        var known = queues.get(folder);
+        return known == null ? create(QueueName.parse(folder)) : known;
+    }
+
+    private synchronized SpoolQueue create(QueueName name) {
+        var main = name.isMain() ? null : queue(name.target());
+        var queue = queues.computeIfAbsent(name.toString(), _ -> new SpoolQueue(disk, name, main));
+        if (name.device() != null) {
+            queue.main().ofDevices.put(name.device(), queue);
+        }
+        return queue;
+    }
+
+    /// A move needs no room, as it frees as much.
+    public boolean canMove(SpoolQueue from, QueueName to) {
+        var ofDevices = from.main().ofDevices;
+        return from.isWritable()
+                && disk.pendingBytes.get() < SpoolDisk.PENDING_BYTES_MAX / 2
+                && (to.device() == null || ofDevices.size() < DEVICE_QUEUES_MAX || ofDevices.containsKey(to.device()));
+    }
+
+    /// @param batches messages that the replay of `from` has read, and has not confirmed
+    /// @return the number of the move, for [#isSynced]
+    public synchronized long move(SpoolQueue from, QueueName to, List<SpoolBatch> batches) {
+        long messages = batches.stream().mapToLong(SpoolBatch::messages).sum();
+        long bytes = batches.stream().mapToLong(SegmentFormat::recordBytes).sum();
+        disk.copiedBytes.addAndGet(bytes);
+        disk.execute(() -> from.segments.onLeftEarly(messages, bytes));
+        var target = queue(to.toString());
+        batches.forEach(batch -> target.append(batch, List.of(), () -> {}));
+        return ++moves;
+    }
+
+    public boolean isSynced(long move) {
+        return move <= syncedMoves;
+    }
+
+    /// Does not wait for the next second.
+    public void syncSoon() {
+        if (disk.writeFault == null) {
+            disk.execute(() -> {
+                queues.values().forEach(SpoolQueue::write);
+                sync.start();
+            });
+        }
+    }
+
+    /// To be called on the spool's thread after each task.
+    void publish() {
+        long made = moves;
+        if (made != syncedMoves && queues.values().stream().allMatch(each -> each.id.isMain() || each.isSynced())) {
+            syncedMoves = made;
+        }
+    }
+
+    /// Forgets the queues of Devices that have caught up. To be called on the spool's thread.
+    void removeEmpty() {
+        for (var queue : queues.values()) {
+            var device = queue.id.device();
+            if (device != null && queue.segments.all().isEmpty() && tryRemove(queue, device)) {
+                disk.storage.tryDelete(disk.folder.resolve(queue.name));
+            }
+        }
+    }
+
+    private synchronized boolean tryRemove(SpoolQueue queue, IpAddress device) {
+        boolean unused = queue.segments.firstAwaited == null
+                && queue.messagesAhead(null) == 0
+                && queue.replayPermit.tryAcquire();
+        if (unused) {
+            queues.remove(queue.name);
+            queue.main().ofDevices.remove(device);
+        }
+        return unused;
+    }
+}
