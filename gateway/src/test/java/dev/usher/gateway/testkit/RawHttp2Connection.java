@@ -35,6 +35,8 @@ public final class RawHttp2Connection implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
+    private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
+    private boolean holdsNextFrame;
     private final Map<Integer, Response> responses = new HashMap<>();
     private final Set<Integer> ended = new HashSet<>();
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(false);
@@ -103,14 +105,18 @@ public final class RawHttp2Connection implements AutoCloseable {
         return server.frame(Http2FrameTypes.SETTINGS, 0, 0, payload.array());
     }
 
-    public RawHttp2Connection frame(byte type, int flags, int streamId, byte[] payload) throws IOException {
-        var frame = new ByteArrayOutputStream();
-        var data = new DataOutputStream(frame);
+    public synchronized RawHttp2Connection frame(byte type, int flags, int streamId, byte[] payload)
+            throws IOException {
+        var data = new DataOutputStream(unsent);
         data.writeInt(payload.length << 8 | type);
         data.writeByte(flags);
         data.writeInt(streamId);
         data.write(payload);
-        out.write(frame.toByteArray());
+        if (!holdsNextFrame) {
+            unsent.writeTo(out);
+            unsent.reset();
+        }
+        holdsNextFrame = false;
         return this;
     }
 
@@ -292,5 +298,11 @@ public final class RawHttp2Connection implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.close();
+    }
+
+    /// Sends the next two frames by one write, so that nothing is answered between them.
+    public RawHttp2Connection together() {
+        holdsNextFrame = true;
+        return this;
     }
 }

@@ -92,6 +92,8 @@ public enum ExchangeOutcome {
     private static ExchangeOutcome ofHttp(int status) {
         return switch (status) {
             case 0 -> ABANDONED;
+            // Loki discards the data of a blocked tenant with this.
+            case 260 -> REJECTED;
             case 304 -> ACCEPTED;
             case 400, 422 -> INVALID;
             case 408 -> REQUEST_TIMEOUT;

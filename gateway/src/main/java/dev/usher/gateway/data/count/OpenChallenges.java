@@ -2,6 +2,7 @@ package dev.usher.gateway.data.count;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The uploads of one client connection for which a Director has offered NTLM or the like. If the client
 /// authenticates and sends the upload again, only that request has a fate. They are lost if it goes on without
@@ -18,7 +19,7 @@ public final class OpenChallenges {
     private boolean closed;
 
     /// Must see every request that ends. Returns whether its fate is still open.
-    boolean tryHold(CountedRequest request, RequestCounter counter) {
+    boolean tryHold(CountedRequest request, Consumer<CountedRequest> counter) {
         if (request.isChallenged() && !closed) {
             if (!request.hasAuthorization() || uploads.size() == ROUNDS_MAX) {
                 countAsLost(counter);
@@ -38,13 +39,13 @@ public final class OpenChallenges {
         return false;
     }
 
-    public void close(RequestCounter counter) {
+    void close(Consumer<CountedRequest> counter) {
         closed = true;
         countAsLost(counter);
     }
 
-    private void countAsLost(RequestCounter counter) {
-        uploads.forEach(upload -> counter.countFate(upload, counter.metersOf(upload)));
+    private void countAsLost(Consumer<CountedRequest> counter) {
+        uploads.forEach(counter);
         uploads.clear();
     }
 }

@@ -43,19 +43,27 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
     public void onEnded(CountedRequest request, OpenChallenges challenges) {
         var exchanges = metersOf(request);
         exchanges.add(request);
-        if (!challenges.tryHold(request, this)) {
+        if (!challenges.tryHold(request, this::countFate)) {
             countFate(request, exchanges);
         }
     }
 
-    ExchangeMeters metersOf(CountedRequest request) {
+    public void onClosed(OpenChallenges challenges) {
+        challenges.close(this::countFate);
+    }
+
+    private ExchangeMeters metersOf(CountedRequest request) {
         var routed = request.routed();
         return routed == null
                 ? meters.unrouted()
                 : meters.forCluster(routed.cluster().name());
     }
 
-    void countFate(CountedRequest request, ExchangeMeters exchanges) {
+    private void countFate(CountedRequest request) {
+        countFate(request, metersOf(request));
+    }
+
+    private void countFate(CountedRequest request, ExchangeMeters exchanges) {
         var fate = request.fate();
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         onOwnRequestEnded(request);

@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /// Messages that leave in order for the Directors of one route, as their [Overflow] sees them.
 ///
@@ -23,6 +25,11 @@ public interface Backlog {
 
     /// How long the first waiting batch has waited; there must be one.
     long ageNanos();
+
+    /// Whether the first waiting batch may have a message of such a source.
+    default boolean nextHasSource(Predicate<IpAddress> test) {
+        return true;
+    }
 
     /// How long messages have waited without any being sent.
     long blockedNanos();

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
@@ -47,6 +48,11 @@ public interface Overflow {
         return false;
     }
 
+    /// Whether `device` has earlier messages in a queue of its own, as Directors refuse or throttle it.
+    default boolean hasOwnQueue(Backlog backlog, IpAddress device) {
+        return false;
+    }
+
     /// Whether the messages are safer at `endpoint`, which is in rotation, than here.
     default boolean mayUse(Backlog backlog, EndpointHealth endpoint) {
         return true;
@@ -59,6 +65,11 @@ public interface Overflow {
 
     /// Whether it keeps messages safer than memory does, so that none may stay in memory alone.
     default boolean protects(Backlog backlog) {
+        return false;
+    }
+
+    /// The same, but for the moments in which it only has to finish a write.
+    default boolean canProtect(Backlog backlog) {
         return false;
     }
 

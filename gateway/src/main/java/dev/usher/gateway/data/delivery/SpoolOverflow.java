@@ -39,7 +39,16 @@ public final class SpoolOverflow implements Overflow {
     @Override
     public boolean isBehind(Backlog backlog) {
         var queue = queue(backlog);
-        return queue.messagesAhead(source) > 0 || !turn.isFirstAt(queue);
+        return queue.messagesAhead(source) > 0
+                || !turn.isFirstAt(queue)
+                || source == null
+                        && !queue.deviceQueues().isEmpty()
+                        && backlog.nextHasSource(device -> hasOwnQueue(backlog, device));
+    }
+
+    @Override
+    public boolean hasOwnQueue(Backlog backlog, IpAddress device) {
+        return queue(backlog).messagesInDeviceQueue(device) > 0;
     }
 
     /// A silent Director stays in rotation if no other answers, but the spool is safer.
@@ -56,6 +65,11 @@ public final class SpoolOverflow implements Overflow {
     @Override
     public boolean protects(Backlog backlog) {
         return hasRoom(backlog);
+    }
+
+    @Override
+    public boolean canProtect(Backlog backlog) {
+        return !queue(backlog).isFull();
     }
 
     private static boolean isOverdue(Backlog backlog) {

@@ -1,8 +1,7 @@
 package dev.usher.gateway.data.director;
 
-import dev.usher.foundation.time.Timers;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// What the answers of one endpoint to exports of syslog messages have shown. *Thread-safe:* all event loops share it.
@@ -18,14 +17,24 @@ public final class ExportHistory {
 
     private static final long LIMIT_KEPT_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final AtomicInteger pauses = new AtomicInteger();
+    private static final long ERRATIC_NANOS = Duration.ofSeconds(10).toNanos();
+
+    public final ExportBackoff backoff = new ExportBackoff();
+
+    /// For the requests in flight that single Devices have to themselves.
+    public final Semaphore ownRequests = new Semaphore(64);
+
+    private volatile @Nullable Long erraticNanos;
+    private volatile long answeredNanos;
     private volatile @Nullable Long acceptedNanos;
     private volatile boolean failing;
     private volatile int limitBytes = BYTES_MAX;
     private volatile long limitNanos;
 
     /// @param sentNanos when the request was sent
-    public synchronized void onAccepted(long sentNanos) {
+    public synchronized void onAccepted(long sentNanos, long nowNanos) {
+        backoff.onAccepted();
+        answeredNanos = nowNanos;
         failing = false;
         if (!hasAcceptedSince(sentNanos)) {
             acceptedNanos = sentNanos;
@@ -38,28 +47,32 @@ public final class ExportHistory {
         return last != null && last - nanos >= 0;
     }
 
-    /// Notes the failure of a request that had no message under accusation.
-    public void onFailed() {
+    /// Notes that it has refused Devices whose last requests were accepted.
+    public void onSharedRefusal() {
         failing = true;
     }
 
-    /// Whether that has happened since it last accepted a request.
-    public boolean isFailing() {
-        return failing;
+    /// Whether it has accepted a request within `time`, and no outage has shown since.
+    public boolean isAccepting(Duration time, long nowNanos) {
+        return acceptedNanos != null && !failing && nowNanos - answeredNanos <= time.toNanos();
     }
 
-    public void pause(Duration time, Timers timers) {
-        pauses.incrementAndGet();
-        timers.after(time, pauses::decrementAndGet);
+    /// Notes that it has accepted the very messages that it had refused.
+    public void onErratic(long nowNanos) {
+        erraticNanos = nowNanos;
     }
 
-    public boolean isPaused() {
-        return pauses.get() > 0;
+    /// Whether that has happened lately, as under overload, so that a refusal says little about its messages.
+    public boolean isErratic(long nowNanos) {
+        var last = erraticNanos;
+        return last != null && nowNanos - last < ERRATIC_NANOS;
     }
 
-    public void onTooLarge(int bytes, long nowNanos) {
+    /// Returns whether further requests will be smaller than this one.
+    public boolean onTooLarge(int bytes, long nowNanos) {
         limitBytes = Math.clamp(bytes / 2, BYTES_MIN, bytesMax(nowNanos));
         limitNanos = nowNanos;
+        return limitBytes < bytes;
     }
 
     /// Whether a request may be so large.

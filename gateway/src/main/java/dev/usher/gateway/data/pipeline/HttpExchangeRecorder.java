@@ -143,7 +143,7 @@ record HttpExchangeRecorder(
 
     @Override
     public void onDisconnected() {
-        challenges.close(counter());
+        counter().onClosed(challenges);
         connection.listener().meters.connectionClosed();
     }
 }

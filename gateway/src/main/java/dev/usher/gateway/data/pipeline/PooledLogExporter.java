@@ -48,14 +48,14 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
     /// Each place has its event loop. If every event loop sent its own few requests, their connections would expire in
     /// between.
     @Override
-    public Request send(
-            DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done) {
-        var sender = state.all.get(Math.floorMod(Objects.hash(listener.name, endpoint) + place, state.all.size()));
-        var atSender = ((ServiceDirectorSelector) directors).copyFor(sender.clusters);
+    public Request send(Target target, ByteBuf body, Consumer<Answer> done) {
+        var sender = state.all.get(
+                Math.floorMod(Objects.hash(listener.name, target.endpoint()) + target.place(), state.all.size()));
+        var atSender = ((ServiceDirectorSelector) target.directors()).copyFor(sender.clusters);
         var handle = new LogRequestHandle(state.tasks, sender.tasks, done);
         sender.tasks.execute(() -> {
             try {
-                new PooledLogExporter(listener, sender).sendHere(atSender, endpoint, body, handle);
+                new PooledLogExporter(listener, sender).sendHere(atSender, target, body, handle);
             } catch (RuntimeException | OutOfMemoryError error) {
                 handle.onEnded(Answer.ofGateway(sender.condition.reportInternalError(error)), false);
             }
@@ -63,10 +63,11 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
         return handle;
     }
 
-    private void sendHere(DirectorSelector directors, EndpointHealth endpoint, ByteBuf body, LogRequestHandle handle) {
+    private void sendHere(DirectorSelector directors, Target target, ByteBuf body, LogRequestHandle handle) {
+        var endpoint = target.endpoint();
         var connection = AdmittedConnection.of(listener, NOBODY, NOBODY);
         var authoriser = new Authoriser(listener, state, null);
-        var dispatcher = new Dispatcher(listener, state, directors, endpoint);
+        var dispatcher = new Dispatcher(listener, state, directors, endpoint, target.suspect());
         var stages = new RequestStages(
                 new ListenerHttpConnection(connection, state),
                 authoriser,
@@ -89,7 +90,11 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
 
     /// The backlogs choose the Director, and send again.
     private record Dispatcher(
-            ListenerContext listener, EventLoopState state, DirectorSelector directors, EndpointHealth endpoint)
+            ListenerContext listener,
+            EventLoopState state,
+            DirectorSelector directors,
+            EndpointHealth endpoint,
+            boolean suspect)
             implements RequestDispatcher {
         @Override
         public void connectUpstream(HttpExchange exchange) {
@@ -110,7 +115,9 @@ record PooledLogExporter(ListenerContext listener, EventLoopState state) impleme
 
         @Override
         public void onDirectorFailure(InFlightSlot slot, String reason) {
-            state.clusters.recordRequestFailure(slot.endpoint(), reason);
+            if (!suspect) {
+                state.clusters.recordRequestFailure(slot.endpoint(), reason);
+            }
         }
 
         @Override

@@ -31,14 +31,16 @@ final class ExportGroup {
         this.lane = lane;
     }
 
-    /// Returns the export that has taken `batch`, or null if the group takes no more. It always takes a first batch.
+    /// Returns the export that has taken `batch`, or null if the group takes no more. It always takes two messages,
+    /// so that a refused one has a probe.
     @Nullable
     LogExport add(ExportShare share, MessageBatch batch) {
         synchronized (lane.lock) {
             var endpoint = lane.key.endpoint();
             int bytes = gatheredBytes + batch.bytes.readableBytes() + batch.messages * LogRecords.OVERHEAD_BYTES;
             int messages = gatheredMessages + batch.messages;
-            if (started || gatheredBytes > 0 && !endpoint.exports.takes(bytes, messages, share.callbacks.nowNanos())) {
+            if (started
+                    || gatheredMessages > 1 && !endpoint.exports.takes(bytes, messages, share.callbacks.nowNanos())) {
                 start();
                 return null;
             }
@@ -46,7 +48,7 @@ final class ExportGroup {
             gatheredMessages = messages;
 
             var export = exports.computeIfAbsent(share.eventLoop, _ -> new LogExport(endpoint, share.callbacks, this));
-            export.add(share, batch, bytes < WORTHWHILE_BYTES);
+            export.add(share.progress, batch, bytes < WORTHWHILE_BYTES);
             return export;
         }
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// its own, so that it delays no live message. *Thread-safe:* its monitor guards the lanes and their groups.
 public final class ExportLanes {
     /// With the one that still takes batches, so that a batch which was taken waits for no answer.
-    private static final int GROUPS_MAX = 4;
+    static final int GROUPS_MAX = 4;
 
     /// Only those that are in use.
     private final Map<Key, Lane> lanes = new HashMap<>();
 
+    private final Map<ListenerCounts, AcceptedDevices> devices = new WeakHashMap<>();
+
     record Key(EndpointHealth endpoint, ListenerCounts listener, boolean replay) {}
+
+    synchronized AcceptedDevices devicesOf(ListenerCounts listener) {
+        return devices.computeIfAbsent(listener, _ -> new AcceptedDevices());
+    }
 
     /// Returns the export that has taken `batch`, or null if `share` will be woken when there is room.
     synchronized @Nullable LogExport join(Key key, ExportShare share, MessageBatch batch) {

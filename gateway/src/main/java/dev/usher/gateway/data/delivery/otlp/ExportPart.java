@@ -1,29 +1,43 @@
 package dev.usher.gateway.data.delivery.otlp;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
-import dev.usher.gateway.data.delivery.queue.Suspicion;
 import java.util.ArrayList;
 import java.util.List;
+/// The batches of one request, with those of each Device in order. *Confined to one event loop.*
 import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/// The batches of one request of a [LogExport], with those of each backlog together and in order. *Confined to one
-/// event loop.*
 final class ExportPart {
-    private final List<Item> items;
 
-    /// The other half of a rejected part. If this half is accepted, that one was the cause.
-    @Nullable
-    ExportPart rest;
+    private final List<Item> items = new ArrayList<>();
 
-    /// When the two halves were rejected together.
-    long rejectedNanos;
+    record Item(ShareProgress share, MessageBatch batch) {
 
-    record Item(ExportShare share, MessageBatch batch) {}
+        IpAddress device(int index) {
+            return Objects.requireNonNull(share.queue.sourceOf(batch, index));
+        }
 
-    ExportPart(List<Item> items) {
-        this.items = new ArrayList<>(items);
+        /// See [MessageQueue#splitByDevice].
+        List<Item> splitByDevice(Predicate<IpAddress> apart) {
+            return replacedBy(share.queue.splitByDevice(batch, apart));
+        }
+
+        private List<Item> replacedBy(List<MessageBatch> pieces) {
+            if (pieces.size() == 1) {
+                return List.of(this);
+            }
+            share.openBatches += pieces.size() - 1;
+            return pieces.stream().map(piece -> new Item(share, piece)).toList();
+        }
+    }
+
+    void add(Item item) {
+        items.add(item);
+    }
+
+    void addAll(ExportPart other) {
+        items.addAll(other.items);
     }
 
     /// Without those that their backlogs have taken back.
@@ -32,69 +46,43 @@ final class ExportPart {
         return items;
     }
 
-    /// Those of `share`, also if it has just left.
-    Stream<MessageBatch> batchesOf(ExportShare share) {
-        return items.stream().filter(each -> each.share.equals(share)).map(Item::batch);
-    }
-
     int messages() {
         return items().stream().mapToInt(each -> each.batch.messages).sum();
     }
 
-    boolean isOfOneBacklog() {
-        return items().getFirst().share.equals(items.getLast().share);
-    }
-
-    /// Null unless it is one message.
-    @Nullable
-    Suspicion suspicion() {
-        if (messages() != 1) {
-            return null;
-        }
-        var batch = items.getFirst().batch;
-        batch.suspicion = batch.suspicion == null ? new Suspicion() : batch.suspicion;
-        return batch.suspicion;
-    }
-
-    /// Removes and returns its second half. The batches of a backlog stay together while there are several backlogs.
+    /// Removes and returns about its second half. It must have several messages.
     ExportPart halve() {
-        if (isOfOneBacklog()) {
-            return splitOff(messages() / 2);
+        if (items().size() == 1) {
+            items.addAll(items.removeFirst().splitByDevice(_ -> true));
         }
-        var shares = items.stream().map(Item::share).distinct().toList();
-        var first = shares.get(shares.size() / 2);
-        return cutAt((int)
-                items.stream().takeWhile(each -> !each.share.equals(first)).count());
+        return items.size() == 1 ? keep(messages() / 2) : cutAt(items.size() / 2);
     }
 
-    /// Removes and returns its last `messages`.
-    ExportPart splitOff(int messages) {
-        int index = items().size();
-        int surplus = -messages;
-        while (surplus < 0) {
-            surplus += items.get(--index).batch.messages;
+    /// Removes and returns what follows its first `messages`. It must be of one Device.
+    ExportPart keep(int messages) {
+        int index = 0;
+        int wanted = messages;
+        while (index < items.size() && items.get(index).batch.messages <= wanted) {
+            wanted -= items.get(index++).batch.messages;
         }
-        if (surplus > 0) {
-            var share = items.get(index).share;
-            var pieces = share.queue.split(items.get(index).batch, surplus);
-            share.openBatches++;
-            items.set(index, new Item(share, pieces.getFirst()));
-            items.add(++index, new Item(share, pieces.getLast()));
+        if (wanted > 0 && index < items.size()) {
+            var item = items.remove(index);
+            items.addAll(index++, item.replacedBy(item.share.queue.split(item.batch, wanted)));
         }
         return cutAt(index);
     }
 
     private ExportPart cutAt(int index) {
         var tail = items.subList(index, items.size());
-        var part = new ExportPart(tail);
+        var part = new ExportPart();
+        part.items.addAll(tail);
         tail.clear();
         return part;
     }
 
     LogRequestBody body(LogExporter exporter) {
         var body = new LogRequestBody(exporter.listenerName(), exporter::deviceName);
-        items().forEach(each ->
-                body.add(each.batch, index -> Objects.requireNonNull(each.share.queue.sourceOf(each.batch, index))));
+        items().forEach(each -> body.add(each.batch, each::device));
         return body;
     }
 }

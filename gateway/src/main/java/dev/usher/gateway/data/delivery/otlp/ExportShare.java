@@ -3,12 +3,13 @@ package dev.usher.gateway.data.delivery.otlp;
 import com.nimbusds.oauth2.sdk.id.State;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
-import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The batches of one backlog in one [LogExport]. A backlog has one share at a time, which keeps its order. *Confined
@@ -17,30 +18,24 @@ final class ExportShare implements Transfer {
     /// An answer that takes less is no stall.
     private static final long PROMPT_NANOS = Duration.ofSeconds(1).toNanos();
 
-    final MessageQueue queue;
+    final ShareProgress progress;
     final ExportCallbacks callbacks;
     final Executor eventLoop;
-
-    /// How many of its batches are neither accepted nor given up.
-    int openBatches;
 
     private final ExportLanes.Key key;
     private final ExportLanes lanes;
     private final Runnable wake;
     private final long begunNanos;
     private @Nullable LogExport export;
-    private State state = State.UNDER_WAY;
-    private String reason = "";
-    private boolean left;
 
-    ExportShare(
-            EndpointHealth endpoint, MessageQueue queue, ExportLanes lanes, ExportCallbacks callbacks, Runnable wake) {
-        this.queue = queue;
+    ExportShare(EndpointHealth endpoint, BacklogDevices devices, ExportCallbacks callbacks, Runnable wake) {
+        var accounting = devices.queue.accounting;
+        this.progress = new ShareProgress(devices, this::wakeLater);
         this.callbacks = callbacks;
         this.eventLoop = callbacks.eventLoop();
         this.wake = wake;
-        this.key = new ExportLanes.Key(endpoint, queue.accounting.listener(), queue.accounting.replays());
-        this.lanes = lanes;
+        this.key = new ExportLanes.Key(endpoint, accounting.listener(), accounting.replays());
+        this.lanes = callbacks.exportLanes();
         this.begunNanos = callbacks.nowNanos();
     }
 
@@ -51,13 +46,13 @@ final class ExportShare implements Transfer {
 
     @Override
     public State state() {
-        return state;
+        return progress.state;
     }
 
     /// The request has counted for its Director already.
     @Override
     public Failure failure() {
-        return new Failure(RejectionCause.OVERLOADED, reason, Blame.NONE);
+        return new Failure(RejectionCause.OVERLOADED, Objects.requireNonNull(progress.failure), Blame.NONE);
     }
 
     @Override
@@ -66,7 +61,7 @@ final class ExportShare implements Transfer {
             export = lanes.join(key, this, batch);
             return export != null;
         }
-        return isOpen() && export.group.add(this, batch) != null;
+        return progress.isOpen() && export.group.add(this, batch) != null;
     }
 
     @Override
@@ -85,8 +80,8 @@ final class ExportShare implements Transfer {
 
     @Override
     public void check(long nowNanos) {
-        if (isOpen()) {
-            queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos());
+        if (progress.isOpen()) {
+            progress.queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos());
         }
     }
 
@@ -100,41 +95,44 @@ final class ExportShare implements Transfer {
 
     @Override
     public long stalledNanos() {
-        long nanos = export == null ? lanes.stalledNanos(key, callbacks.nowNanos()) : export.stalledNanos();
+        long nanos =
+                export == null ? lanes.stalledNanos(key, callbacks.nowNanos()) : longest(RequestSequence::stalledNanos);
         return nanos < PROMPT_NANOS ? 0 : nanos;
     }
 
     @Override
     public long unsentNanos() {
-        return export == null ? 0 : export.unsentNanos();
+        return longest(RequestSequence::unsentNanos);
+    }
+
+    private long longest(ToLongFunction<RequestSequence> nanos) {
+        long longest = 0;
+        for (var sequence : progress.sequences) {
+            longest = Math.max(longest, nanos.applyAsLong(sequence));
+        }
+        return longest;
+    }
+
+    @Override
+    public void onTimeout() {
+        List.copyOf(progress.sequences).forEach(RequestSequence::onTimeout);
     }
 
     @Override
     public void leave() {
-        boolean open = isOpen();
-        left = true;
+        progress.sequences.forEach(sequence -> sequence.onLeaving(progress));
+        progress.sequences.clear();
+        progress.left = true;
         if (export == null) {
             lanes.stopWaiting(key, this);
-        } else if (open) {
-            export.onLeft(this);
+        } else {
+            export.onLeft(progress);
         }
-    }
-
-    /// Whether the export may still touch its batches.
-    boolean isOpen() {
-        return !left && state == State.UNDER_WAY;
-    }
-
-    /// @param failure null if it has no open batch
-    void end(@Nullable String failure) {
-        state = failure == null ? State.CONFIRMED : State.FAILED;
-        reason = Objects.requireNonNullElse(failure, "");
-        wakeLater();
     }
 
     void wakeLater() {
         eventLoop.execute(() -> {
-            if (!left) {
+            if (!progress.left) {
                 wake.run();
             }
         });

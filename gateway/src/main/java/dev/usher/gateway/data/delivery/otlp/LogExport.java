@@ -1,78 +1,63 @@
 package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.core.verdict.Trouble;
-import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
-import dev.usher.gateway.data.delivery.queue.Suspicion;
 import dev.usher.gateway.data.director.EndpointHealth;
-import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.Function;
+/// Sends the batches that one event loop has in an [ExportGroup] to one Director by OTLP. As a rule the group makes one
+/// request. A Device that is not among the [AcceptedDevices] gets one of its own beside it.
+///
+/// Batches stay in their queues, and leave them when they are accepted or set aside. Whatever is left at the end waits
+/// again in its backlog. *Confined to one event loop.*
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the batches that one event loop has in an [ExportGroup] to one Director by OTLP, and acts on the answer. As a
-/// rule the group makes one request; after a rejection an [ExportSearch] follows, one request at a time.
-///
-/// Batches stay in their queues, and leave them here when they are accepted or given up. Whatever is left at the end
-/// waits again in its backlog. *Confined to one event loop.*
 final class LogExport {
+
     /// How long a message waits for others.
     private static final long LINGER_NANOS = Duration.ofMillis(100).toNanos();
 
-    private static final long PAUSE_MILLIS = 1000;
-    private static final long PAUSE_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
+    /// How long a message waits for a request of its own, before it shares one with others that wait.
+    private static final long OWN_REQUEST_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /// Searches leave so many of [ExportHistory#ownRequests] to the other Devices.
+    private static final int RESERVED_REQUESTS = 16;
 
     final ExportGroup group;
 
     private final EndpointHealth endpoint;
-    private final ExportHistory history;
     private final ExportCallbacks callbacks;
     private final DirectorSelector directors;
-    private final ExportSearch search;
 
-    /// The open ones, with the batches that they have brought.
-    private final Map<ExportShare, List<ExportPart.Item>> shares = new LinkedHashMap<>();
-
-    /// The request of the group, until this export sends one of its own; null if it is alone.
-    private @Nullable MergedRequest merged;
+    /// Until the start, with the batches that they have brought.
+    private final Map<ShareProgress, ExportPart> shares = new LinkedHashMap<>();
 
     private long dueNanos;
     private Timers.@Nullable ScheduledTask timer;
     private boolean started;
-    private boolean ended;
-    private @Nullable InFlight inFlight;
-    private LogExporter.@Nullable Answer refusal;
-
-    /// @param witnessed whether it is a suspect message, and its Director had accepted others before it was sent
-    private record InFlight(
-            ExportPart part,
-            LogExporter.Request request,
-            long sentNanos,
-            int bytes,
-            @Nullable IpAddress onlySource,
-            boolean witnessed) {}
+    private int sequences;
 
     LogExport(EndpointHealth endpoint, ExportCallbacks callbacks, ExportGroup group) {
         this.endpoint = endpoint;
-        this.history = endpoint.exports;
         this.callbacks = callbacks;
         this.directors = callbacks.directors().copy();
         this.group = group;
-        this.search = new ExportSearch(endpoint);
     }
 
     /// @param lingers whether the batch waits for others
-    void add(ExportShare share, MessageBatch batch, boolean lingers) {
-        shares.computeIfAbsent(share, _ -> new ArrayList<>()).add(new ExportPart.Item(share, batch));
+    void add(ShareProgress share, MessageBatch batch, boolean lingers) {
+        shares.computeIfAbsent(share, _ -> new ExportPart()).add(new ExportPart.Item(share, batch));
         share.openBatches++;
         startAt(batch.arrivalNanos + (lingers ? LINGER_NANOS : 0));
     }
@@ -92,217 +77,118 @@ final class LogExport {
         timer = callbacks.timers().after(Duration.ofNanos(Math.max(0, nanos - callbacks.nowNanos())), group::onDue);
     }
 
-    /// @param request null if no other event loop has batches in the group
-    void start(@Nullable MergedRequest request) {
-        started = true;
-        guard(() -> {
-            search.begin(shares.values().stream().flatMap(List::stream).toList());
-            sendNext(request);
-        });
-        if (request != null) {
-            request.onReady(callbacks, directors);
+    /// Called when a backlog takes its batches back.
+    void onLeft(ShareProgress share) {
+        if (shares.remove(share) != null && shares.isEmpty()) {
+            start(null);
         }
     }
 
-    private void sendNext(@Nullable MergedRequest into) {
-        while (!ended && inFlight == null) {
-            var part = history.isPaused() ? null : search.next();
-            if (part == null) {
-                if (search.isFruitless()) {
-                    pause(-1);
-                }
-                end();
-                return;
-            }
-            var body = part.body(callbacks.exporter());
-            if (!history.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
-                search.divide(part);
-            } else {
-                send(part, body, into);
-            }
-        }
-    }
-
-    private void send(ExportPart part, LogRequestBody body, @Nullable MergedRequest into) {
-        var bytes = body.write(callbacks.allocator());
-        int size = bytes.readableBytes();
-        var suspicion = part.suspicion();
-        boolean witnessed = suspicion != null && suspicion.hasWitness(endpoint);
-        part.items().forEach(each -> each.share().queue.countRepeat(each.batch(), endpoint.director()));
-        Consumer<LogExporter.Answer> done = answer -> guard(() -> onAnswer(answer));
-        var request = into == null || witnessed || suspicion != null && suspicion.isAccused()
-                ? null
-                : into.add(callbacks, bytes, part.messages(), done);
-        merged = request == null ? null : into;
-        if (request == null) {
-            request = callbacks.exporter().send(directors, endpoint, group.place, bytes, done);
-        }
-        inFlight = new InFlight(
-                part, request, callbacks.nowNanos(), size, merged == null ? body.onlySource() : null, witnessed);
-        group.onSent(inFlight.sentNanos);
-        callbacks.addBufferedBytes(size);
-    }
-
-    private void onAnswer(LogExporter.Answer answer) {
-        var sent = takeInFlight();
-        if (answer.outcome() != ExchangeOutcome.ACCEPTED) {
-            refusal = answer;
-            if (!sent.witnessed) {
-                history.onFailed();
-            }
-        }
-        switch (answer.outcome()) {
-            case ACCEPTED, PARTLY_REJECTED -> onAccepted(sent, answer);
-            case INVALID -> onRejected(sent, answer);
-            case TOO_LARGE -> {
-                history.onTooLarge(merged == null ? sent.bytes : merged.bytes(), callbacks.nowNanos());
-                onRejected(sent, answer);
-            }
-            case INTERNAL_ERROR -> onInternalError(sent, answer);
-            // The Director has taken nothing: it is busy, or the set-up is wrong.
-            case THROTTLED, EXHAUSTED, BUSY, UNAVAILABLE, REDIRECTED, REJECTED, UNSUPPORTED, REQUEST_TIMEOUT ->
-                pause(answer.waitMillis());
-            case FAILED_FOR_NOW, BUSY_ERROR -> {
-                doubt(sent);
-                pause(answer.waitMillis());
-            }
-            case FAILED, DEADLINE_EXCEEDED, INTERRUPTED, UNANSWERED, BROKEN_STREAM, ENDED_BY_GATEWAY, ABANDONED -> {
-                doubt(sent);
-                end();
-            }
-        }
-        sendNext(null);
-    }
-
-    /// A partial success does not say which records it has rejected.
-    private void onAccepted(InFlight sent, LogExporter.Answer answer) {
-        history.onAccepted(sent.sentNanos);
-        search.onAccepted(sent.part);
-        long rejected = answer.rejectedRecords();
-        for (var item : List.copyOf(sent.part.items())) {
-            var queue = item.share().queue;
-            int own = (int) Math.min(rejected, item.batch().messages);
-            rejected -= own;
-            queue.accounting.onRejected(cause(Trouble.RECORDS_REJECTED, answer), own, sent.onlySource, false);
-            queue.onAccepted(item.batch(), own, endpoint.director());
-            onSettled(item.share());
-        }
-    }
-
-    private void onRejected(InFlight sent, LogExporter.Answer answer) {
-        if (sent.part.items().isEmpty()) {
-            return;
+    /// @param merged null if no other event loop has batches in the group
+    void start(@Nullable MergedRequest merged) {
+        if (!started) {
+            started = true;
+            Objects.requireNonNull(timer).cancel();
+            sequences = 1;
+            send(merged);
+            shares.keySet().forEach(ShareProgress::endIfIdle);
+            shares.clear();
+            onSequenceEnded();
         }
         if (merged != null) {
-            search.onRejectedWithOthers(sent.part, merged.answeredNanos());
-            return;
-        }
-        if (!sent.witnessed) {
-            search.onRejected(sent.part, callbacks.nowNanos());
-            return;
-        }
-        search.onWitnessed();
-        if (answer.outcome() != ExchangeOutcome.INTERNAL_ERROR
-                || Objects.requireNonNull(sent.part.suspicion()).onErrorAfterWitness(endpoint, callbacks.nowNanos())) {
-            var item = sent.part.items().getFirst();
-            item.share().queue.onRejected(item.batch(), cause(answer.code(), answer));
-            onSettled(item.share());
+            merged.onReady(callbacks, directors);
         }
     }
 
-    /// Most such errors pass, and each request of a search may leave duplicates.
-    private void onInternalError(InFlight sent, LogExporter.Answer answer) {
-        doubt(sent);
-        long nowNanos = callbacks.nowNanos();
-        boolean lasts = search.hasBegun();
-        for (var item : sent.part.items()) {
-            lasts |= item.batch().onInternalError(nowNanos) >= Suspicion.LASTING_NANOS;
-        }
-        if (lasts || sent.witnessed) {
-            onRejected(sent, answer);
-        } else {
-            end();
-        }
-    }
-
-    private void doubt(InFlight sent) {
-        if (sent.request.wasSent()) {
-            sent.part.items().forEach(each -> each.share().queue.onReached(each.batch(), endpoint.director()));
-        }
-    }
-
-    /// @param millis negative if the Director has named no time
-    private void pause(long millis) {
-        history.pause(
-                Duration.ofMillis(millis < 0 ? PAUSE_MILLIS : Math.min(millis, PAUSE_MILLIS_MAX)), callbacks.timers());
-    }
-
-    private void onSettled(ExportShare share) {
-        if (--share.openBatches == 0) {
-            shares.remove(share);
-            share.end(null);
-        }
-    }
-
-    /// Called when a backlog takes its batches back.
-    void onLeft(ExportShare share) {
-        shares.remove(share);
-        if (inFlight != null && shares.isEmpty()) {
-            inFlight.request.cancel();
-        }
-        // A request that goes on for other backlogs may still be sent.
-        if (inFlight != null && (!shares.isEmpty() || inFlight.request.wasSent())) {
-            inFlight.part.batchesOf(share).forEach(batch -> share.queue.onReached(batch, endpoint.director()));
-        }
-        if (shares.isEmpty()) {
-            end();
-        }
-    }
-
-    private void end() {
-        if (ended) {
-            return;
-        }
-        ended = true;
-        started = true;
-        Objects.requireNonNull(timer).cancel();
-        if (inFlight != null) {
-            takeInFlight().request.cancel();
-        }
-        group.onEnded(callbacks.eventLoop());
-        if (refusal != null && !shares.isEmpty() && (merged == null || merged.tryReport())) {
-            shares.keySet().iterator().next().queue.accounting.onExportRefused(cause(refusal.code(), refusal));
-        }
-        var reason = refusal == null ? "it had asked for a pause" : "its export ended with " + refusal.code();
-        shares.keySet().forEach(share -> share.end(reason));
-        shares.clear();
-    }
-
-    private InFlight takeInFlight() {
-        var sent = Objects.requireNonNull(inFlight);
-        inFlight = null;
-        callbacks.addBufferedBytes(-sent.bytes);
-        return sent;
-    }
-
-    private TrafficCounter.Answered cause(String code, LogExporter.Answer answer) {
-        return new TrafficCounter.Answered(code, endpoint.director().name(), answer.quote());
-    }
-
-    private void guard(Runnable step) {
+    private void send(@Nullable MergedRequest merged) {
+        var shared = new ExportPart();
+        var alone = new ArrayList<ExportPart>();
         try {
-            step.run();
+            shares.forEach((share, all) -> alone.addAll(divide(share.devices, all, shared)));
         } catch (RuntimeException | OutOfMemoryError error) {
-            refusal = LogExporter.Answer.ofGateway(callbacks.onInternalError(error));
-            end();
+            var cause = callbacks.onInternalError(error);
+            shares.keySet().forEach(share -> share.failure = "its export ended with " + cause.code());
+            return;
         }
+        var together = new SharedRequests(shared, callbacks, target(false));
+        together.merged = merged;
+        var own = ownRequests(alone);
+        sequences += 1 + own.size();
+        if (!shares.isEmpty()) {
+            group.onSent(callbacks.nowNanos());
+        }
+        together.start(this::onSequenceEnded);
+        own.forEach(each -> each.start(() -> {
+            endpoint.exports.ownRequests.release();
+            onSequenceEnded();
+        }));
     }
 
-    long stalledNanos() {
-        return inFlight == null ? 0 : callbacks.nowNanos() - inFlight.sentNanos;
+    /// Returns a part for each Device that goes alone now, and adds those that need not to `shared`.
+    private Collection<ExportPart> divide(BacklogDevices devices, ExportPart all, ExportPart shared) {
+        long nowNanos = callbacks.nowNanos();
+        // Each is asked once, as another event loop may change the answer.
+        var known = new HashMap<IpAddress, Boolean>();
+        Function<IpAddress, Boolean> ask = device -> !devices.mayShare(device, nowNanos);
+        Predicate<IpAddress> apart = device -> known.computeIfAbsent(device, ask);
+        var alone = new LinkedHashMap<IpAddress, ExportPart>();
+        for (var item : all.items()) {
+            for (var piece : item.splitByDevice(apart)) {
+                var device = piece.device(0);
+                (apart.test(device) ? alone.computeIfAbsent(device, _ -> new ExportPart()) : shared).add(piece);
+            }
+        }
+        alone.keySet().removeIf(device -> devices.isHeldBack(device, endpoint, nowNanos));
+        return alone.values();
     }
 
-    long unsentNanos() {
-        return inFlight != null && inFlight.request.isInProcess() ? stalledNanos() : 0;
+    /// Parts that get no request wait again in their backlogs.
+    private List<RequestSequence> ownRequests(List<ExportPart> parts) {
+        var permits = endpoint.exports.ownRequests;
+        var own = new ArrayList<RequestSequence>();
+        var granted = new ArrayList<ExportPart>();
+        var mixed = new HashSet<ExportPart>();
+        int dealt = 0;
+        for (var part : parts) {
+            var first = part.items().getFirst();
+            var devices = first.share().devices;
+            if (devices.isSuspect(first.device(0))) {
+                if (permits.availablePermits() > RESERVED_REQUESTS && permits.tryAcquire()) {
+                    boolean outage = endpoint.exports.backoff.outageNanos(callbacks.nowNanos()) > 0;
+                    own.add(new DeviceRequests(part, callbacks, target(devices.isRetry() || !outage)));
+                }
+            } else if (permits.tryAcquire()) {
+                granted.add(part);
+            } else if (!granted.isEmpty() && !canWait(first)) {
+                // The other half stays alone, so that ever fewer Devices wait.
+                var host = granted.get(dealt++ % Math.ceilDiv(granted.size(), 2));
+                host.addAll(part);
+                mixed.add(host);
+            }
+        }
+        for (var part : granted) {
+            own.add(
+                    mixed.contains(part)
+                            ? new SharedRequests(part, callbacks, target(false))
+                            : new DeviceRequests(part, callbacks, target(false)));
+        }
+        return own;
+    }
+
+    private boolean canWait(ExportPart.Item first) {
+        var owner = first.share().devices.backlog.owner();
+        return callbacks.nowNanos() - first.batch().arrivalNanos < OWN_REQUEST_NANOS
+                && !owner.isCritical()
+                && !owner.isClosing();
+    }
+
+    private LogExporter.Target target(boolean suspect) {
+        return new LogExporter.Target(directors, endpoint, group.place, suspect);
+    }
+
+    private void onSequenceEnded() {
+        if (--sequences == 0) {
+            group.onEnded(callbacks.eventLoop());
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.director.EndpointHealth;
 import io.netty.buffer.ByteBuf;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,12 @@ public interface LogExporter {
 
     /// Sends an `ExportLogsServiceRequest`, and takes over `body`.
     ///
-    /// @param place differs between the requests that a listener has at `endpoint` at one time, and is small
     /// @param done called once in a later task, unless the request is cancelled before
-    Request send(DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done);
+    Request send(Target target, ByteBuf body, Consumer<Answer> done);
+
+    /// @param place differs between the exports that a listener has at `endpoint` at one time, and is small
+    /// @param suspect whether the messages are the likely cause of a failure, which then ejects no Director
+    record Target(DirectorSelector directors, EndpointHealth endpoint, int place, boolean suspect) {}
 
     /// *Thread-safe.*
     interface Request {
@@ -51,6 +55,54 @@ public interface LogExporter {
             @Nullable String quote) {
         public static Answer ofGateway(RejectionCause cause) {
             return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
+        }
+
+        boolean accepts() {
+            return outcome == ExchangeOutcome.ACCEPTED || outcome == ExchangeOutcome.PARTLY_REJECTED;
+        }
+
+        boolean throttles() {
+            return outcome == ExchangeOutcome.THROTTLED || blamesDirector() && waitMillis >= 0;
+        }
+
+        boolean blamesDirector() {
+            return outcome.fault == ExchangeOutcome.Fault.DIRECTOR;
+        }
+
+        /// Whether it leaves open what has become of the request.
+        boolean isInconclusive() {
+            return switch (outcome) {
+                case FAILED,
+                        FAILED_FOR_NOW,
+                        INTERNAL_ERROR,
+                        BUSY_ERROR,
+                        DEADLINE_EXCEEDED,
+                        INTERRUPTED,
+                        UNANSWERED,
+                        BROKEN_STREAM,
+                        ENDED_BY_GATEWAY,
+                        ABANDONED -> true;
+                case ACCEPTED,
+                        PARTLY_REJECTED,
+                        INVALID,
+                        TOO_LARGE,
+                        THROTTLED,
+                        EXHAUSTED,
+                        BUSY,
+                        UNAVAILABLE,
+                        REDIRECTED,
+                        REJECTED,
+                        UNSUPPORTED,
+                        REQUEST_TIMEOUT -> false;
+            };
+        }
+
+        /// The Director's time to wait, up to `longest`; `usualNanos` if it names none.
+        long waitNanos(long usualNanos, Duration longest) {
+            return waitMillis < 0
+                    ? usualNanos
+                    : Duration.ofMillis(Math.clamp(waitMillis, 100, longest.toMillis()))
+                            .toNanos();
         }
 
         Answer withRejected(long records) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
+import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
@@ -35,6 +36,16 @@ final class LogRequestBody {
         int attributeBytes;
         int recordBytes;
 
+        @Nullable
+        MessageBatch lastBatch;
+
+        long nextStamp;
+
+        void add(LogRecords.Message message) {
+            messages.add(message);
+            recordBytes += message.size();
+        }
+
         void put(String key, @Nullable String value) {
             if (value != null) {
                 var bytes = value.getBytes(UTF_8);
@@ -59,11 +70,20 @@ final class LogRequestBody {
         boolean ascii = LogRecords.isAscii(in, 0, in.limit());
         batch.forEachMessage((index, start, length) -> {
             var device = devices.computeIfAbsent(sources.apply(index), this::newDevice);
-            var message =
-                    LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), batch.stamp + index, ascii);
-            device.messages.add(message);
-            device.recordBytes += message.size();
+            if (!batch.equals(device.lastBatch)) {
+                device.lastBatch = batch;
+                device.nextStamp = batch.stamp;
+            }
+            device.add(LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), device.nextStamp++, ascii));
         });
+    }
+
+    /// Adds a batch of one message.
+    void add(SpoolBatch batch, long stamp) {
+        var in = batch.payload();
+        batch.forEachMessage(
+                (start, length) -> devices.computeIfAbsent(batch.origin().source(), this::newDevice)
+                        .add(LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), stamp, false)));
     }
 
     /// Many senders end a datagram or a counted message like a line.

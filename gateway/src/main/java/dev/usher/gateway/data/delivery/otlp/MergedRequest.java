@@ -22,7 +22,6 @@ final class MergedRequest {
     private int awaitedLoops;
     private int bytes;
     private volatile LogExporter.@Nullable Request request;
-    private long answeredNanos;
     private boolean reported;
 
     /// Whether it was answered or cancelled.
@@ -53,19 +52,20 @@ final class MergedRequest {
         try {
             var body = callbacks.allocator().directBuffer(bytes, bytes);
             parts.forEach(part -> body.writeBytes(part.body));
-            request =
-                    callbacks.exporter().send(directors, endpoint, place, body, answer -> onAnswer(answer, callbacks));
+            request = callbacks
+                    .exporter()
+                    .send(new LogExporter.Target(directors, endpoint, place, false), body, this::onAnswer);
         } catch (RuntimeException | OutOfMemoryError error) {
-            onAnswer(LogExporter.Answer.ofGateway(callbacks.onInternalError(error)), callbacks);
+            onAnswer(LogExporter.Answer.ofGateway(callbacks.onInternalError(error)));
         } finally {
             parts.forEach(part -> part.body.release());
         }
     }
 
     /// A partial success does not say which records it has rejected, so they count for the first parts.
-    private synchronized void onAnswer(LogExporter.Answer answer, ExportCallbacks callbacks) {
+    private synchronized void onAnswer(LogExporter.Answer answer) {
         ended = true;
-        answeredNanos = callbacks.nowNanos();
+
         long rejected = answer.rejectedRecords();
         for (var part : parts) {
             var own = answer.withRejected(Math.min(rejected, part.messages));
@@ -76,10 +76,6 @@ final class MergedRequest {
 
     synchronized int bytes() {
         return bytes;
-    }
-
-    synchronized long answeredNanos() {
-        return answeredNanos;
     }
 
     /// True for the first caller only, so that a refused request counts once.

@@ -1,20 +1,36 @@
 package dev.usher.gateway.data.delivery.otlp;
 
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.BacklogContext;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.delivery.queue.Transfers;
 import dev.usher.gateway.data.director.EndpointHealth;
+import java.time.Duration;
 import java.util.Objects;
 /// Puts the batches of one backlog into exports. *Confined to one event loop.*
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 public final class OtlpTransfers implements Transfers {
+
+    /// After an export that could send none of its batches.
+    private static final long RETRY_NANOS = Duration.ofMillis(50).toNanos();
 
     private final OtlpTransport transport = new OtlpTransport();
     private final ExportCallbacks callbacks;
     private final MessageQueue queue;
+    private final BacklogDevices devices;
+
+    /// Null if Devices share the backlog.
+    private final @Nullable IpAddress device;
+
+    private @Nullable ExportShare share;
+    private int messages;
+    private long firstStamp;
+    private long notBeforeNanos;
+    private @Nullable EndpointHealth pausedAt;
 
     public OtlpTransfers(BacklogContext backlog, ExportCallbacks callbacks) {
         this.callbacks = callbacks;
@@ -23,6 +39,12 @@ public final class OtlpTransfers implements Transfers {
                 backlog.accounting(),
                 backlog.owner(),
                 callbacks.exporter().stamps());
+        this.devices = new BacklogDevices(
+                backlog,
+                queue,
+                callbacks.exportLanes().devicesOf(backlog.accounting().listener()));
+        this.device = backlog.owner().source();
+        this.notBeforeNanos = callbacks.nowNanos();
     }
 
     @Override
@@ -38,32 +60,100 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public EndpointHealth target(EndpointHealth usual) {
         var directors = callbacks.directors();
-        if (!usual.exports.isPaused() || !transport.hasDirector(directors)) {
+        int delay = delayAt(usual);
+        if (delay == 0) {
             return usual;
         }
-        var paused = directors.selectable().stream()
-                .filter(each -> each.exports.isPaused())
+        var selectable = directors.selectable();
+        var noBetter = selectable.stream()
+                .filter(each -> delayAt(each) >= delay)
                 .map(EndpointHealth::director)
                 .collect(Collectors.toSet());
-        return Objects.requireNonNullElse(directors.pick(paused), usual);
+        return noBetter.size() == selectable.size()
+                ? usual
+                : Objects.requireNonNullElse(directors.pick(noBetter), usual);
+    }
+
+    /// Ranks the Directors: 2 if the Device has to wait there, 1 if it is likely to be refused, else 0.
+    private int delayAt(EndpointHealth endpoint) {
+        if (isHeldBackAt(endpoint) || transport.hasFailed(endpoint)) {
+            return 2;
+        }
+        return endpoint.exports.backoff.isPaused(callbacks.nowNanos()) ? 1 : 0;
+    }
+
+    private boolean isHeldBackAt(EndpointHealth endpoint) {
+        return device != null && devices.isHeldBack(device, endpoint, callbacks.nowNanos());
     }
 
     @Override
     public boolean prepare(EndpointHealth target, boolean settled, long nowNanos) {
-        return !target.exports.isPaused();
+        pausedAt = isHeldBackAt(target) ? target : null;
+        if (pausedAt != null) {
+            devices.onDelayed(nowNanos);
+        }
+        return pausedAt == null && nowNanos - notBeforeNanos >= 0;
+    }
+
+    @Override
+    public boolean isCalm() {
+        return share == null
+                || !queue.hasReturned() && share.endpoint().exports.backoff.outageNanos(callbacks.nowNanos()) < 0;
+    }
+
+    @Override
+    public boolean isPaused() {
+        return pausedAt != null && isHeldBackAt(pausedAt);
+    }
+
+    @Override
+    public long refusedNanos() {
+        return devices.refusedNanos(callbacks.nowNanos());
     }
 
     @Override
     public Transfer begin(EndpointHealth target, Runnable wake, long nowNanos) {
-        return new ExportShare(target, queue, callbacks.exportLanes(), callbacks, wake);
+        messages = 0;
+        firstStamp = queue.next().stamp;
+        share = new ExportShare(target, devices, callbacks, wake);
+        return share;
+    }
+
+    /// A search takes from its group only the room for its next request and a probe.
+    @Override
+    public boolean admitsNext(long nowNanos) {
+        var current = Objects.requireNonNull(share);
+        var search = device == null ? null : devices.search(device);
+        if (search != null
+                && !search.needsProbes()
+                && !devices.isLastTry()
+                && messages > search.nextMessages(current.endpoint().exports, nowNanos)) {
+            current.progress.isCutShort = true;
+            return false;
+        }
+        return messages < 2
+                || devices.replayed == null
+                || queue.next().stamp - firstStamp <= DeviceRequests.SPAN_NANOS_MAX
+                || search != null && search.setsRequestsAside();
     }
 
     @Override
     public boolean writeNext(Transfer current) {
-        boolean taken = current.offer(queue.next(), false);
+        var batch = queue.next();
+        boolean taken = current.offer(batch, false);
         if (taken) {
+            messages += batch.messages;
             queue.onWritten();
         }
         return taken;
+    }
+
+    @Override
+    public void onEnded() {
+        var progress = Objects.requireNonNull(share).progress;
+        if (progress.state == Transfer.State.RETURNED && !progress.wasSent) {
+            notBeforeNanos = callbacks.nowNanos() + RETRY_NANOS;
+        }
+        share = null;
     }
 }

@@ -16,9 +16,10 @@ public record OtlpTransport() implements SyslogTransport {
         return false;
     }
 
+    /// What the requests in flight carry, and as much for the next ones.
     @Override
-    public long replayWindowBytes() {
-        return 2L * ExportHistory.BYTES_MAX;
+    public long replayWindowBytes(int directors, long heldBytesMax) {
+        return Math.min(heldBytesMax, 2L * directors * ExportLanes.GROUPS_MAX * ExportHistory.BYTES_MAX);
     }
 
     @Override
@@ -30,11 +31,6 @@ public record OtlpTransport() implements SyslogTransport {
     @Override
     public InFlightSlot acquireSlot(EndpointHealth endpoint) {
         return InFlightSlot.acquireUncounted(endpoint);
-    }
-
-    @Override
-    public boolean hasDirector(DirectorSelector directors) {
-        return directors.selectable().stream().anyMatch(each -> !hasFailed(each) && !each.exports.isPaused());
     }
 
     /// No message is taken as read without an answer.

@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 /// Gives each batch of messages a range of nanoseconds within the millisecond of its arrival. Loki keeps only one of
 /// two equal messages with the same time, and stores sort by time.
 ///
-/// The spool keeps only the millisecond. So live messages get its first half and replayed ones its second, each in
-/// rising order. *Thread-safe.*
+/// What was spooled for another protocol, or up to 0.4.0, has only the millisecond. So live messages get its first half
+/// and those its second, each in rising order. *Thread-safe.*
 public final class ArrivalStamps {
     /// The most messages in a live batch.
     static final int RANGE = 1024;

@@ -3,6 +3,13 @@ package dev.usher.gateway.data.delivery.queue;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.count.TrafficCounter;
 /// What a [SyslogBacklog] shares with its [Transfers].
+import java.util.function.BooleanSupplier;
 
+///
+/// @param canSpool whether its messages are live, and their listener has a spool with room
 public record BacklogContext(
-        SyslogSettings settings, TrafficCounter accounting, BacklogOwner owner, FailedAttempts failures) {}
+        SyslogSettings settings,
+        TrafficCounter accounting,
+        BacklogOwner owner,
+        FailedAttempts failures,
+        BooleanSupplier canSpool) {}

@@ -33,6 +33,11 @@ public interface BacklogOwner {
         return BatchOrigins.UNKNOWN;
     }
 
+    /// Null for live messages.
+    default @Nullable ReplayedQueue replayed() {
+        return null;
+    }
+
     /// See [Backlog#isCritical].
     default boolean isCritical() {
         return false;

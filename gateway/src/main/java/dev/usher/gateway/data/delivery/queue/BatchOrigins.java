@@ -19,7 +19,14 @@ public interface BatchOrigins {
     /// A batch that leaves memory.
     ///
     /// @param notesStart the index in `bytes` of what [#note] has written last
-    record Spilled(ByteBuf bytes, int notesStart, int messages, Kind kind, boolean sentBefore, long arrivalMillis) {}
+    record Spilled(
+            ByteBuf bytes,
+            int notesStart,
+            int messages,
+            Kind kind,
+            boolean sentBefore,
+            long arrivalMillis,
+            SpoolBatch.@Nullable Export export) {}
 
     static BatchOrigins ofConnection(SpoolOrigin origin) {
         return (batch, queue) -> queue.accept(
@@ -29,7 +36,8 @@ public interface BatchOrigins {
                         batch.arrivalMillis,
                         batch.sentBefore,
                         batch.messages,
-                        batch.bytes.nioBuffer().slice()),
+                        batch.bytes.nioBuffer().slice(),
+                        batch.export),
                 batch.bytes::release);
     }
 

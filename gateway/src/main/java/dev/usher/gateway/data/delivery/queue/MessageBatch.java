@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Whole messages in one framing, and what has happened to them. *Confined to one event loop.*
@@ -58,22 +59,27 @@ public final class MessageBatch {
     /// Whether it was given to a [Transfer].
     public boolean written;
 
+    /// Whether a transfer has ended without its receipt.
+    boolean returned;
+
     /// Whether a Director may have it.
     boolean reached;
 
     /// Whether its next arrival at a Director is counted as a duplicate already.
     boolean repeatCounted;
 
-    /// For OTLP: the time of its first message in nanoseconds since the epoch. Each further one has the next.
+    /// For OTLP: the time of each Device's first message in nanoseconds since the epoch. Its next has the next.
     public long stamp;
 
     /// No more messages than these may be added.
     public int messagesMax = Integer.MAX_VALUE;
 
-    /// For OTLP; null until it is one message that was sent alone.
-    public @Nullable Suspicion suspicion;
+    /// Whether a Director has refused it, which may have stored a part all the same.
+    boolean refused;
 
-    private @Nullable Long firstErrorNanos;
+    /// For OTLP: the record of the spool that it comes from, without the payload; else null.
+    @Nullable
+    SpoolBatch spooled;
 
     /// How many Directors closed their connection while they had it.
     public int brokenConnections;
@@ -140,10 +146,30 @@ public final class MessageBatch {
         return brokenConnections == BREAKS_MAX - 1;
     }
 
-    /// Returns for how long Directors have answered it with internal errors.
-    public long onInternalError(long nowNanos) {
-        firstErrorNanos = firstErrorNanos == null ? nowNanos : firstErrorNanos;
-        return nowNanos - firstErrorNanos;
+    /// Null unless it goes by OTLP.
+    SpoolBatch.@Nullable Export export() {
+        return stamp == 0 ? null : new SpoolBatch.Export(stamp, refused);
+    }
+
+    /// A copy for another queue of the spool that it comes from.
+    SpoolBatch respooled() {
+        var from = Objects.requireNonNull(spooled);
+        boolean datagrams = from.kind() == SpoolBatch.Kind.DATAGRAMS;
+        var in = view();
+        var out = ByteBuffer.allocate(in.limit() + messages);
+        if (datagrams) {
+            forEachMessage((_, start, length) -> out.putChar((char) length).put(in.slice(start, length)));
+        } else {
+            out.put(in);
+        }
+        return new SpoolBatch(
+                from.origin(),
+                datagrams ? from.kind() : kind(),
+                from.arrivalMillis(),
+                reached,
+                messages,
+                out.flip(),
+                export());
     }
 
     public interface Visitor {
@@ -188,13 +214,16 @@ public final class MessageBatch {
         return frames;
     }
 
-    /// A copy of the messages from index `from` to before `to`, with the same times and history.
-    MessageBatch piece(int from, int to, int noteBytes, ByteBufAllocator allocator) {
-        var piece = of(frames(noteBytes).subList(from, to), noteBytes, allocator);
+    /// A copy of some of its frames, with the same times and history.
+    MessageBatch piece(List<Frame> frames, int noteBytes, ByteBufAllocator allocator) {
+        var piece = of(frames, noteBytes, allocator);
         piece.reached = reached;
+        piece.refused = refused;
+        piece.returned = returned;
         piece.repeatCounted = repeatCounted;
-        piece.stamp = stamp + from;
-        piece.firstErrorNanos = firstErrorNanos;
+        piece.waitingNanos = waitingNanos;
+        piece.stamp = stamp;
+        piece.spooled = spooled;
         return piece;
     }
 

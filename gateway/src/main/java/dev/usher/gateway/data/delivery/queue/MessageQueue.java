@@ -7,11 +7,15 @@ import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The messages of one [SyslogBacklog], from their arrival until a Director has confirmed them.
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class MessageQueue {
     private static final int BATCH_BYTES_MAX = 64 << 10;
+    private static final ByteBuffer NO_PAYLOAD = ByteBuffer.allocate(0);
 
     public final TrafficCounter accounting;
 
@@ -53,6 +58,9 @@ public final class MessageQueue {
     /// For OTLP: the time of the next message that is appended from the spool; else 0.
     private long replayedStamp;
 
+    private boolean refusedBefore;
+    private @Nullable SpoolBatch replayed;
+
     /// What has happened to a batch before.
     public enum History {
         NEW,
@@ -60,82 +68,6 @@ public final class MessageQueue {
         RESENT,
         /// It may be what breaks connections, so it is written only to a Director that is known to work.
         SUSPECT
-    }
-
-    /// Batches in order, and the memory that they take.
-    public static final class Batches {
-        private final ArrayDeque<MessageBatch> list = new ArrayDeque<>(4);
-        private long size;
-
-        /// With `resend: off`, the messages that were released and may still lie unread: at least those in the last
-        /// window of bytes, at most those in the last two.
-        private long released;
-
-        private long releasedInWindow;
-        private long bytesInWindow;
-
-        public long bytes() {
-            return size;
-        }
-
-        private void addLast(MessageBatch batch) {
-            list.addLast(batch);
-            size += batch.size();
-        }
-
-        private MessageBatch removeFirst() {
-            size -= list.getFirst().size();
-            return list.removeFirst();
-        }
-
-        private MessageBatch remove(MessageBatch batch) {
-            list.remove(batch);
-            size -= batch.size();
-            return batch;
-        }
-
-        private void replace(MessageBatch batch, List<MessageBatch> pieces) {
-            var front = new Batches();
-            for (var next = removeFirst(); !next.equals(batch); next = removeFirst()) {
-                front.addLast(next);
-            }
-            pieces.forEach(front::addLast);
-            front.prependTo(this);
-        }
-
-        long messages() {
-            long messages = 0;
-            for (var batch : list) {
-                messages += batch.messages;
-            }
-            return messages;
-        }
-
-        public Stream<MessageBatch> stream() {
-            return list.stream();
-        }
-
-        boolean hasLastAttempt() {
-            return list.stream().anyMatch(MessageBatch::isLastAttempt);
-        }
-
-        /// The earlier of `nanos` and the arrival of each batch.
-        long earliestArrival(long nanos) {
-            long earliest = nanos;
-            for (var batch : list) {
-                earliest = batch.arrivalNanos - earliest < 0 ? batch.arrivalNanos : earliest;
-            }
-            return earliest;
-        }
-
-        /// Moves all batches to the beginning of `other`.
-        private void prependTo(Batches other) {
-            while (!list.isEmpty()) {
-                other.list.addFirst(list.removeLast());
-            }
-            other.size += size;
-            size = 0;
-        }
     }
 
     public MessageQueue(
@@ -164,6 +96,7 @@ public final class MessageQueue {
                 || batch.messages >= batch.messagesMax
                 || batch.notesStart - batch.bytes.writerIndex() < neededBytes
                 || batch.countsOctets != countsOctets
+                || batch.refused != refusedBefore
                 || batch.sentBefore != sentBefore) {
             int capacity = Math.max(
                     neededBytes,
@@ -180,6 +113,8 @@ public final class MessageQueue {
                     nowNanos,
                     clock.millis(nowNanos));
             batch.continuesEvent = continuesEvent;
+            batch.refused = refusedBefore;
+            batch.spooled = replayed;
             if (replayedStamp != 0) {
                 batch.stamp = replayedStamp;
             } else if (stamps != null) {
@@ -220,7 +155,13 @@ public final class MessageQueue {
     public void beginReplayed(SpoolBatch spooled) {
         sentBefore = spooled.sentBefore();
         endBatch();
-        replayedStamp = stamps == null ? 0 : stamps.ofReplayed(spooled.arrivalMillis(), spooled.messages());
+        var export = spooled.export();
+        refusedBefore = export != null && export.refused();
+        if (stamps != null) {
+            replayedStamp =
+                    export == null ? stamps.ofReplayed(spooled.arrivalMillis(), spooled.messages()) : export.stamp();
+            replayed = new SpoolBatch(spooled.origin(), spooled.kind(), spooled.arrivalMillis(), false, 0, NO_PAYLOAD);
+        }
     }
 
     /// Gives the next message a time of its own, if messages have times.
@@ -242,7 +183,8 @@ public final class MessageQueue {
                         batch.messages,
                         batch.kind(),
                         batch.reached,
-                        clock.toEpochMillis(batch.arrivalMillis)),
+                        clock.toEpochMillis(batch.arrivalMillis),
+                        batch.export()),
                 queue);
     }
 
@@ -284,6 +226,11 @@ public final class MessageQueue {
         return waiting.size > 0 && next().isLastAttempt();
     }
 
+    /// Whether some of the unconfirmed batches have come back from a transfer before.
+    public boolean hasReturned() {
+        return unconfirmed.stream().anyMatch(batch -> batch.returned);
+    }
+
     boolean hasOnlyLastAttempts() {
         return waiting.list.stream().allMatch(MessageBatch::isLastAttempt);
     }
@@ -315,9 +262,9 @@ public final class MessageQueue {
         batch.written = true;
     }
 
-    /// To be called as `batch` is sent. However often a Director refuses it then, it counts as one duplicate.
+    /// To be called as `batch` is sent. Attempts that reach no Director count as one duplicate together.
     public void countRepeat(MessageBatch batch, DirectorRuntimeState director) {
-        if (batch.reached && !batch.repeatCounted) {
+        if ((batch.reached || batch.refused) && !batch.repeatCounted) {
             accounting.onWritten(director, batch.messages, true);
             batch.repeatCounted = true;
         }
@@ -330,6 +277,26 @@ public final class MessageQueue {
         batch.repeatCounted = false;
     }
 
+    /// Notes an answer by which the Director says that it has not taken `batch`.
+    public void onRefused(MessageBatch batch) {
+        batch.refused = true;
+        batch.repeatCounted = false;
+    }
+
+    /// Removes an unconfirmed batch of a replay, and returns it for another queue of the spool.
+    public SpoolBatch takeForSpool(MessageBatch batch) {
+        var copy = batch.respooled();
+        release(unconfirmed.remove(batch));
+        return copy;
+    }
+
+    /// The same for all waiting batches.
+    public List<SpoolBatch> takeWaitingForSpool() {
+        var copies = waiting.stream().map(MessageBatch::respooled).toList();
+        forgetUndelivered();
+        return copies;
+    }
+
     /// Removes an unconfirmed batch that `director` has accepted, except for `rejected` messages that are counted.
     public void onAccepted(MessageBatch batch, int rejected, DirectorRuntimeState director) {
         accounting.onWritten(director, batch.reached ? 0 : batch.messages - rejected, false);
@@ -338,26 +305,59 @@ public final class MessageQueue {
         release(unconfirmed.remove(batch));
     }
 
-    /// Gives up an unconfirmed batch of one message.
+    /// Gives up an unconfirmed batch of one Device.
     public void onRejected(MessageBatch batch, TrafficCounter.Answered cause) {
-        accounting.onRejected(cause, 1, sourceOf(batch, 0), batch.reached);
+        accounting.onRejected(cause, batch.messages, sourceOf(batch, 0), batch.reached);
         callbacks.onMessagesLost(release(unconfirmed.remove(batch)), "their Director rejects them, and accepts others");
     }
 
-    /// Replaces an unconfirmed batch by one with its first `messages`, and one with the rest.
+    /// Replaces an unconfirmed batch of one Device by one with its first `messages`, and one with the rest.
     public List<MessageBatch> split(MessageBatch batch, int messages) {
-        var first = batch.piece(0, messages, origins.noteBytes(), callbacks.allocator());
-        List<MessageBatch> pieces;
+        var frames = batch.frames(origins.noteBytes());
+        var pieces = divide(batch, List.of(frames.subList(0, messages), frames.subList(messages, frames.size())));
+        pieces.getLast().stamp += messages;
+        return pieces;
+    }
+
+    /// Replaces an unconfirmed batch by one for each Device that passes `apart`, and one for all others.
+    public List<MessageBatch> splitByDevice(MessageBatch batch, Predicate<IpAddress> apart) {
+        if (source != null || !hasSource(batch, apart)) {
+            return List.of(batch);
+        }
+        var groups = new LinkedHashMap<@Nullable IpAddress, List<MessageBatch.Frame>>();
+        for (var frame : batch.frames(origins.noteBytes())) {
+            var device = Objects.requireNonNull(origins.sourceAt(batch.bytes, frame.noteIndex()));
+            groups.computeIfAbsent(apart.test(device) ? device : null, _ -> new ArrayList<>())
+                    .add(frame);
+        }
+        return groups.size() == 1 ? List.of(batch) : divide(batch, groups.values());
+    }
+
+    private List<MessageBatch> divide(MessageBatch batch, Collection<List<MessageBatch.Frame>> groups) {
+        var pieces = new ArrayList<MessageBatch>();
         try {
-            pieces = List.of(first, batch.piece(messages, batch.messages, origins.noteBytes(), callbacks.allocator()));
+            groups.forEach(frames -> pieces.add(batch.piece(frames, origins.noteBytes(), callbacks.allocator())));
         } catch (OutOfMemoryError error) {
-            first.bytes.release();
+            pieces.forEach(piece -> piece.bytes.release());
             throw error;
         }
         unconfirmed.replace(batch, pieces);
         pieces.forEach(piece -> callbacks.addBufferedBytes(piece.size()));
         release(batch);
         return pieces;
+    }
+
+    boolean hasSource(MessageBatch batch, Predicate<IpAddress> test) {
+        for (int index = 0; index < batch.messages; index++) {
+            if (test.test(Objects.requireNonNull(sourceOf(batch, index)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean hasOneMessage() {
+        return waiting.list.size() + unconfirmed.list.size() == 1 && waiting.messages() + unconfirmed.messages() == 1;
     }
 
     /// Null if it is not known.
@@ -406,6 +406,7 @@ public final class MessageQueue {
             boolean refused = !batch.reached || batch.repeatCounted;
             waitingNanos = refused && batch.waitingNanos - waitingNanos < 0 ? batch.waitingNanos : waitingNanos;
             batch.waitingNanos = waitingNanos;
+            batch.returned = true;
         }
         batches.prependTo(waiting);
         accounting.onPossiblyLost(batches.released, source);

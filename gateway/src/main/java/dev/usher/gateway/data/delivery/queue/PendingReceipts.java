@@ -16,7 +16,7 @@ final class PendingReceipts {
     private long bytes;
 
     /// @param slot makes a drain wait for the receipt
-    record Entry(InFlightSlot slot, Transfer transfer, long readNanos, MessageQueue.Batches batches) {
+    record Entry(InFlightSlot slot, Transfer transfer, long readNanos, Batches batches) {
         EndpointHealth endpoint() {
             return slot.endpoint();
         }

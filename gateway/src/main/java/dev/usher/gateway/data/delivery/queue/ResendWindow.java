@@ -27,6 +27,7 @@ final class ResendWindow {
     /// Those of the transfer's first batch.
     private History history = History.NEW;
 
+    private boolean byteStream;
     private long part;
     private long firstWriteNanos;
     private long firstArrivalNanos;
@@ -41,9 +42,15 @@ final class ResendWindow {
     }
 
     /// Begins the window of a new transfer; a batch must wait.
-    void open() {
-        history = queue.nextHistory();
+    void open(SyslogTransport transport) {
+        byteStream = transport.isByteStream();
+        history = nextHistory();
         part = queue.next().part;
+    }
+
+    /// Only on a stream of bytes does a message take others with it.
+    private History nextHistory() {
+        return byteStream ? queue.nextHistory() : History.NEW;
     }
 
     boolean isEmpty() {
@@ -55,7 +62,7 @@ final class ResendWindow {
         if (isBetweenLongEvents() && transfer.openNanos() >= lifeNanos(transfer.endpoint()) / 2) {
             return false;
         }
-        var next = queue.nextHistory();
+        var next = nextHistory();
         return queue.next().part == part && (next == history || history == History.RESENT && next == History.NEW);
     }
 

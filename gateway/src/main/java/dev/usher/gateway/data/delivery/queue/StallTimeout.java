@@ -27,6 +27,7 @@ record StallTimeout(
         boolean spools = settings.resend() && backlog.hasWritten() && backlog.overflow.protects(backlog);
         if (stalledNanos >= failures.timeoutNanos()) {
             failures.onTimeout();
+            transfer.onTimeout();
             callbacks.onDirectorStalled(transfer.endpoint());
             backlog.leave(true, "it did not read its messages within messages.confirm_timeout");
         } else if (spools && (stalledNanos >= Transfer.STALL_NANOS_MAX || unsentNanos >= UNSENT_NANOS_MAX)) {

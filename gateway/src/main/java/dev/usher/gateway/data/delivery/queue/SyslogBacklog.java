@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.queue;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.Backlog;
@@ -15,6 +16,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers a sequence of messages in order, by one [Transfer] at a time, and keeps each until its receipt.
@@ -28,6 +30,7 @@ public final class SyslogBacklog implements Backlog {
     private static final int NEARLY_REPLAYED = 1 << 16;
 
     public final MessageQueue queue;
+    public final Transfers transfers;
     public final Overflow overflow;
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
@@ -36,7 +39,7 @@ public final class SyslogBacklog implements Backlog {
     private final SyslogTransport receipt;
     private final FailedAttempts failures;
     private final ResendWindow window;
-    private final Transfers transfers;
+
     private final StallTimeout stallTimeout;
     private final PendingReceipts pending = new PendingReceipts();
     private final BacklogBarrier barrier = new BacklogBarrier();
@@ -68,7 +71,8 @@ public final class SyslogBacklog implements Backlog {
         this.owner = owner;
         this.overflow = overflow;
         this.failures = new FailedAttempts(settings.confirmTimeout());
-        this.transfers = callbacks.newTransfers(new BacklogContext(settings, accounting, owner, failures));
+        this.transfers = callbacks.newTransfers(
+                new BacklogContext(settings, accounting, owner, failures, () -> overflow.canProtect(this)));
         this.receipt = transfers.transport();
         this.queue = transfers.queue();
         this.lastDeliveryNanos = callbacks.nowNanos();
@@ -103,7 +107,7 @@ public final class SyslogBacklog implements Backlog {
     }
 
     /// Whether Directors seem to have read all its messages, though receipts may be pending.
-    boolean isIdle() {
+    public boolean isIdle() {
         return sending == null && queue.waitingBytes() == 0;
     }
 
@@ -125,6 +129,7 @@ public final class SyslogBacklog implements Backlog {
     /// Whether its Director keeps up, so that it could finish in a moment.
     public boolean isCalm() {
         return !hasWaiting()
+                && transfers.isCalm()
                 && (sending == null
                         || sending.transfer.stalledNanos() == 0
                                 && directors().isSelectable(sending.transfer.endpoint()));
@@ -168,7 +173,8 @@ public final class SyslogBacklog implements Backlog {
 
         queue.endBatch();
         pending.all().forEach(entry -> entry.transfer().check(nowNanos));
-        lastDeliveryNanos = hasWaiting() ? lastDeliveryNanos : nowNanos;
+        // A pause after a refusal can be longer than messages may wait for a Director.
+        lastDeliveryNanos = hasWaiting() && !transfers.isPaused() ? lastDeliveryNanos : nowNanos;
         if (sending != null) {
             sending.transfer.check(nowNanos);
             stallTimeout.watch(sending.transfer);
@@ -273,7 +279,7 @@ public final class SyslogBacklog implements Backlog {
         }
         var transfer = transfers.begin(target, this::advance, nowNanos);
         if (transfer != null) {
-            window.open();
+            window.open(receipt);
             sending = new Sending(transfer, receipt.acquireSlot(target));
             send(sending, nowNanos);
         }
@@ -333,11 +339,23 @@ public final class SyslogBacklog implements Backlog {
             transfers.onFailed(current.transfer, written);
             queue.resend(written);
             leave(failure.cause().directorFailed(), failure.reason());
+        } else if (state == Transfer.State.RETURNED) {
+            onReturned();
         } else if (current != null && state != Transfer.State.UNDER_WAY) {
             onRead(current, state);
         }
         if (!pending.isEmpty()) {
             settlePending();
+        }
+    }
+
+    /// They go to the spool if there is one, as it may take many requests to find out what is refused.
+    private void onReturned() {
+        endSending(false);
+        failures.clear();
+        queue.next().waitingNanos = callbacks.nowNanos() - SpoolOverflow.WAIT_NANOS;
+        if (overflow.protects(this) && owner.spoolEarlier()) {
+            overflow.onHeldUp(this);
         }
     }
 
@@ -444,6 +462,11 @@ public final class SyslogBacklog implements Backlog {
     @Override
     public long ageNanos() {
         return callbacks.nowNanos() - (overflow.protects(this) ? queue.next().waitingNanos : queue.next().arrivalNanos);
+    }
+
+    @Override
+    public boolean nextHasSource(Predicate<IpAddress> test) {
+        return hasWaiting() && queue.hasSource(queue.next(), test);
     }
 
     @Override

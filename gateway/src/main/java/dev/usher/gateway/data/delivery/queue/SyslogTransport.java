@@ -13,7 +13,9 @@ public interface SyslogTransport extends Receipt {
     boolean isByteStream();
 
     /// How much a replay may send beyond the oldest message without a receipt. A restart repeats that much.
-    default long replayWindowBytes() {
+    ///
+    /// @param heldBytesMax how much the replay may have in memory
+    default long replayWindowBytes(int directors, long heldBytesMax) {
         return Long.MAX_VALUE;
     }
 

@@ -21,6 +21,8 @@ public interface Transfer {
         CONFIRMED,
         /// With `resend: off`: the Director has them, and will never say whether it has read them.
         UNANSWERED,
+        /// Some were refused or held back, and wait again. That is no reason to leave the Director.
+        RETURNED,
         FAILED
     }
 
@@ -79,6 +81,9 @@ public interface Transfer {
     ///
     /// @param urgent false to go on waiting for a Director that has answered before
     void endIfUnanswered(boolean urgent);
+
+    /// Called when the Director has given no receipt in time, just before [#leave].
+    default void onTimeout() {}
 
     /// Gives up the receipt. No other call may follow.
     void leave();

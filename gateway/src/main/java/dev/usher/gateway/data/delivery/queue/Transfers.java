@@ -41,11 +41,26 @@ public interface Transfers {
         return false;
     }
 
+    /// False if the current transfer is likely to bring messages back.
+    default boolean isCalm() {
+        return true;
+    }
+
+    /// Whether the last [#prepare] has found that the Device has to pause after a refusal.
+    default boolean isPaused() {
+        return false;
+    }
+
+    /// For how long Directors have kept refusing some of its messages; negative if they do not.
+    default long refusedNanos() {
+        return -1;
+    }
+
     /// Called when the backlog no longer has a current transfer.
     default void onEnded() {}
 
     default void onConfirmed() {}
 
     /// It may divide `written`, or remove what is given up.
-    default void onFailed(Transfer failed, MessageQueue.Batches written) {}
+    default void onFailed(Transfer failed, Batches written) {}
 }

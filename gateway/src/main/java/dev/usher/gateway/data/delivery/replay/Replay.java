@@ -57,7 +57,10 @@ public abstract class Replay {
     private final List<Runnable> drops = new ArrayList<>();
     private long offeredBytes;
     private long deletedBytes;
+
+    /// When it last deleted messages, or their room was not needed.
     private long deletedNanos;
+
     private State state = State.GATHERING;
 
     private enum State {
@@ -98,6 +101,16 @@ public abstract class Replay {
         return nanos;
     }
 
+    /// False while the only safe copy of some messages is among those that are settled.
+    boolean mayDelete() {
+        return true;
+    }
+
+    /// Reads no more, as the listener ends.
+    void finish() {
+        reader.stop();
+    }
+
     /// Ends all backlogs.
     protected abstract void clear();
 
@@ -106,6 +119,9 @@ public abstract class Replay {
 
     /// Called ten times a second, and when routes may have changed.
     final void check() {
+        if (!reader.spool.aside.needsRoom()) {
+            deletedNanos = ticker.nanos();
+        }
         runPeriodicTasks();
         deleteSettled();
         reader.wake();
@@ -158,7 +174,7 @@ public abstract class Replay {
         }
         long earliestNanos = earliestUnsettled(ticker.nanos() + 1);
         var chunks = new ArrayList<SpoolChunk.Receipt>();
-        while (!sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
+        while (mayDelete() && !sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
             var round = sent.removeFirst();
             chunks.addAll(round.chunks);
             deletedBytes = round.endBytes;

@@ -62,7 +62,7 @@ public final class Replays {
     private void check(Replay replay, SpoolQueue queue) {
         boolean stopped = replay.reader.isStopped();
         if (replay.isIdle() && (stopped || queue.undeliveredMessages() == 0)) {
-            spool.aside.endRetry(queue, !finishing);
+            spool.aside.endRetry(queue, !finishing && !spool.aside.needsRoom());
             end(queue);
         } else if (queue.replaySuspended || finishing && replay.isStuck()) {
             end(queue);
@@ -75,7 +75,9 @@ public final class Replays {
         } else {
             // A retry leaves what is set aside meanwhile to the next one, and makes way for that of older messages.
             if (queue.id.isAside()
-                    && (replay.reader.hasReachedEnd() || spool.aside.needsRoom() && !spool.aside.givesWay(queue))) {
+                    && (replay.reader.hasReachedEnd()
+                            || (spool.aside.isLastTry(queue) || spool.aside.needsRoom())
+                                    && !spool.aside.givesWay(queue))) {
                 replay.reader.stop();
             }
             replay.check();
@@ -109,7 +111,7 @@ public final class Replays {
     /// Reads no more.
     public void finish() {
         finishing = true;
-        running.values().forEach(replay -> replay.reader.stop());
+        running.values().forEach(Replay::finish);
     }
 
     public void close() {

@@ -43,6 +43,7 @@ public final class SpoolReader {
     private boolean reading;
     private boolean exhausted;
     private boolean reachedEnd;
+    private boolean foundMore;
     private boolean stopped;
     private int rewinds;
 
@@ -129,6 +130,7 @@ public final class SpoolReader {
         reading = false;
         exhausted = chunk == null;
         reachedEnd |= exhausted;
+        foundMore = !exhausted;
         if (chunk == null) {
             return;
         }
@@ -145,6 +147,11 @@ public final class SpoolReader {
     /// messages for which the barrier stood may have been appended since.
     boolean isAtEnd() {
         return stopped || exhausted && liftedBarriers == queue.liftedBarriers();
+    }
+
+    /// False if the last read has found nothing, or it reads no more.
+    boolean hasUnread() {
+        return foundMore && !stopped;
     }
 
     /// Whether a read has found nothing more, now or earlier.

@@ -9,9 +9,8 @@ import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.BacklogOwner;
-import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
-import dev.usher.gateway.data.delivery.queue.MessageShape;
+import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
@@ -20,8 +19,6 @@ import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
-import io.netty.buffer.Unpooled;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,7 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Replays a queue by TCP. Each source gets a [SyslogBacklog], as when it sent, and the spool is read on for as long as
+/// Replays syslog. Each source gets a [SyslogBacklog], as when it sent, and the spool is read on for as long as
 /// those have room.
 ///
 /// A source has several backlogs if its framing changes, if a connection has to show its port, or if a line could be
@@ -50,14 +47,12 @@ public final class SyslogReplay extends Replay {
 
     private static final int HELD_MAX = 8;
 
-    /// How long a [SpooledEvent] is held back in all.
-    private static final long EVENT_NANOS_MAX = Duration.ofSeconds(5).toNanos();
-
     private final Environment environment;
     private final SyslogSettings settings;
     private final SyslogTransport transport;
     private final boolean mayShareConnections;
     private final Framing framing;
+    private final MessageMoves moves;
     private final ReplayBalance balance = new ReplayBalance();
     private final Map<Source, Line> lines = new LinkedHashMap<>();
     private final Set<Sender> senders = new LinkedHashSet<>();
@@ -73,6 +68,8 @@ public final class SyslogReplay extends Replay {
     private long heldBytes;
     private boolean resting;
     private boolean stepDue;
+    private boolean finishing;
+    private int directorCount = 1;
 
     /// What a replay needs of the gateway.
     public interface Environment {
@@ -130,6 +127,7 @@ public final class SyslogReplay extends Replay {
         this.settings = Objects.requireNonNull(listener.syslog());
         this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
         this.framing = framing;
+        this.moves = new MessageMoves(reader);
         this.transport = environment.transport();
     }
 
@@ -140,6 +138,7 @@ public final class SyslogReplay extends Replay {
             rewind();
             return;
         }
+        moves.runPeriodicTasks();
         balance.relieve(
                 senders.stream()
                         .filter(sender -> sender.inTurn)
@@ -169,20 +168,27 @@ public final class SyslogReplay extends Replay {
 
     @Override
     protected boolean readOn() {
-        boolean reading = hasRoom() && reader.read(1) || reader.isReading();
+        boolean reading = hasRoom() && moves.mayRead() && reader.read(1) || reader.isReading();
         resting = !reading && (hasRoom() || !mayHoldMore());
         return true;
     }
 
     private boolean hasRoom() {
-        return waitingBytes < WAITING_MAX * environment.roundBytes() && mayHoldMore();
+        // What waits is all that the next requests can carry. A refused message needs a later one as a probe.
+        int rounds = transport.isByteStream() ? WAITING_MAX : HELD_MAX / 2;
+        return waitingBytes < rounds * moves.shareOf(environment.roundBytes()) && mayHoldMore()
+                || reader.queue.id.device() != null
+                        && sentRounds() < ROUNDS_MAX
+                        && !senders.isEmpty()
+                        && senders.stream().allMatch(each -> each.backlog.queue.hasOneMessage());
     }
 
     private boolean mayHoldMore() {
-        return heldBytes < HELD_MAX * environment.roundBytes()
+        long heldBytesMax = HELD_MAX * moves.shareOf(environment.roundBytes());
+        return heldBytes < heldBytesMax
                 && senders.size() < SENDERS_MAX
                 && sentRounds() < ROUNDS_MAX
-                && undeletedBytes() < transport.replayWindowBytes();
+                && undeletedBytes() < transport.replayWindowBytes(directorCount, heldBytesMax);
     }
 
     @Override
@@ -191,7 +197,7 @@ public final class SyslogReplay extends Replay {
             return true;
         }
         var origin = batch.origin();
-        boolean beginsEvent = transport.isByteStream() && beginsEvent(batch);
+        boolean beginsEvent = transport.isByteStream() && HeldEvent.beginsEvent(batch);
         var continued = beginsEvent ? null : events.get(origin);
         var source = continued != null && continued.source.directors.equals(directors)
                 ? continued.source
@@ -203,7 +209,9 @@ public final class SyslogReplay extends Replay {
                         new ArrayList<>(1),
                         new HashMap<>(2),
                         new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
-        var own = new SenderKey(batch.kind(), origin, line.first.hasOvertaken(batch, run, !transport.isByteStream()));
+        boolean overtaken = reader.queue.id.isMain() && line.first.hasOvertaken(batch, run, !transport.isByteStream());
+        var kind = transport.isByteStream() ? batch.kind() : Kind.OCTET_COUNTED;
+        var own = new SenderKey(kind, origin, overtaken);
         // Another connection of the source has come between the lines of an event, so this one is kept apart.
         boolean interrupted = continued != null && !origin.equals(continued.lastOrigin);
         boolean opensEvent = beginsEvent && reader.queue.hasOpenEvent(origin);
@@ -212,7 +220,7 @@ public final class SyslogReplay extends Replay {
                 || opensEvent
                 || line.open.containsKey(own)
                 || framing.mayLookCounted(batch);
-        var key = alone ? own : new SenderKey(batch.kind(), null, own.overtaken);
+        var key = alone ? own : new SenderKey(kind, null, own.overtaken);
         var sender = line.open.get(key);
         if (sender == null) {
             sender = new Sender(source, key, origin);
@@ -222,24 +230,17 @@ public final class SyslogReplay extends Replay {
         sender.lastOrigin = origin;
         var previous = beginsEvent ? events.put(origin, sender) : null;
         if (previous != null) {
-            previous.releaseEvent();
+            previous.fed |= previous.event.release();
         }
         var queue = sender.backlog.queue;
-        if (opensEvent || sender.event != null) {
-            sender.holdEvent(batch);
+        if (opensEvent || sender.event.isHeld()) {
+            sender.event.hold(queue, () -> framing.write(batch, queue, 0));
         } else {
             framing.write(batch, queue, transport.isByteStream() ? (int) queue.waitingBytes() / 4 : 0);
         }
         sender.fed = true;
         sender.recount();
         return true;
-    }
-
-    private static boolean beginsEvent(SpoolBatch batch) {
-        var in = Unpooled.wrappedBuffer(batch.payload());
-        int start = batch.kind() == Kind.OCTET_COUNTED ? in.bytesBefore((byte) ' ') + 1 : 0;
-        return batch.kind() != Kind.DATAGRAMS
-                && MessageShape.of(in, start, in.writerIndex() - start).hasPriority();
     }
 
     /// Lets the senders go on whose turn it is. None begins while the spool may be about to bring earlier messages.
@@ -253,19 +254,20 @@ public final class SyslogReplay extends Replay {
         for (var line : lines.values()) {
             long numberMax = Long.MAX_VALUE;
             var last = line.senders.getLast();
+            boolean stays = !blocked && !moveIfDue(line, full) && !moves.isBehind(last.source());
             for (var sender : line.senders) {
                 var backlog = sender.backlog;
                 sender.checkEvent(full);
                 boolean first = sender.number <= numberMax;
                 boolean connects = first && backlog.reader() == null && backlog.isAlone();
                 boolean inTurn = first
-                        && !blocked
+                        && stays
                         // The barrier is checked first, as another event loop may lift it at any time.
                         && !reader.queue.hasBarrier(sender.source.address)
-                        && (sender.inTurn || !reader.isReading() && (full || reader.isAtEnd()))
+                        && (sender.inTurn || hasReadEnough(full))
                         && (!connects || alone++ < CONNECTIONS_MAX);
                 // A young connection could not end before the Device's next event is spooled too.
-                boolean rests = resting && sender.event == null || alone >= CONNECTIONS_MAX;
+                boolean rests = resting && !sender.event.isHeld() || alone >= CONNECTIONS_MAX;
                 sender.update(inTurn, rests, !sender.equals(last) && last.number > sender.passedUpTo);
                 numberMax = backlog.letsOthersPass() ? numberMax : Math.min(numberMax, sender.passedUpTo);
             }
@@ -274,10 +276,43 @@ public final class SyslogReplay extends Replay {
         return true;
     }
 
+    private boolean hasReadEnough(boolean full) {
+        return !reader.isReading() && (full || reader.isAtEnd());
+    }
+
+    /// Returns whether the messages of `line` move to another queue, now or when no Director has them.
+    private boolean moveIfDue(Line line, boolean full) {
+        var source = line.senders.getFirst().source();
+        boolean due = line.senders.stream().anyMatch(each -> moves.isDue(source, each.backlog, full, finishing));
+        if (due && !reader.queue.hasBarrier(source) && hasReadEnough(full)) {
+            moves.move(source, line.senders.stream().map(each -> each.backlog).toList());
+        }
+        return due;
+    }
+
+    @Override
+    boolean mayDelete() {
+        return moves.areSynced();
+    }
+
+    @Override
+    void finish() {
+        super.finish();
+        finishing = true;
+    }
+
+    @Override
+    protected boolean isStuck() {
+        return super.isStuck()
+                || !senders.isEmpty()
+                        && moves.areSynced()
+                        && senders.stream().allMatch(each -> moves.isStuck(each.source(), each.backlog));
+    }
+
     /// Rounds count as read in their order, so events that are held in turn would keep every source in the spool.
     private void letOtherSourcesLeave() {
         boolean hasAll = !reader.isReading() && !reader.isStopped() && reader.isAtEnd() && reader.peek() == null;
-        if (hasAll && senders.stream().anyMatch(sender -> sender.hasHeldEvent)) {
+        if (hasAll && senders.stream().anyMatch(sender -> sender.event.wasHeld())) {
             reader.queue.markDeliveredExcept(senders.stream()
                     .filter(sender -> !sender.backlog.letsOthersPass())
                     .map(Sender::source)
@@ -296,7 +331,8 @@ public final class SyslogReplay extends Replay {
 
     @Override
     protected long earliestUnsettled(long nanos) {
-        if (senders.removeIf(sender -> sender.backlog.isEmpty())) {
+
+        if (senders.removeIf(sender -> sender.backlog.isEmpty() && !moves.keeps(sender.backlog, senders.size()))) {
             events.values().retainAll(senders);
             lines.values().removeIf(line -> {
                 line.senders.retainAll(senders);
@@ -343,16 +379,13 @@ public final class SyslogReplay extends Replay {
         private final SenderKey key;
         private final SpoolOrigin origin;
         private final SyslogBacklog backlog;
+        private final HeldEvent event = new HeldEvent();
         private final long number = ++lastNumber;
         private @Nullable SpoolOrigin lastOrigin;
-
-        /// The last batch, while it is held back for further lines of a [SpooledEvent].
-        private @Nullable MessageBatch event;
 
         /// Senders up to this number began while its Device's connection was open, so they need not follow it.
         private long passedUpTo;
 
-        private boolean hasHeldEvent;
         private boolean fed;
         private boolean inTurn;
         private boolean rests;
@@ -369,41 +402,17 @@ public final class SyslogReplay extends Replay {
                     settings, environment.upstream(origin, source.directors), accounting, overflow, this);
         }
 
-        /// Gathers the lines of an event in one batch, which no change of connections divides.
-        void holdEvent(SpoolBatch batch) {
-            var queue = backlog.queue;
-            var last = queue.lastUnwritten();
-            if (event == null && last != null) {
-                last.messagesMax = 0;
-            }
-            releaseEvent();
-            queue.continuesEvent = true;
-            framing.write(batch, queue, 0);
-            queue.continuesEvent = false;
-            event = Objects.requireNonNull(queue.lastUnwritten());
-            event.held = true;
-            hasHeldEvent = true;
-        }
-
         void checkEvent(boolean full) {
-            if (event == null) {
+            if (!event.isHeld()) {
                 return;
             }
             // This is checked first, as another event loop may append the last lines and end the event at any time.
             boolean open = reader.queue.hasOpenEvent(origin);
             boolean complete = !open && !reader.isReading() && reader.isAtEnd();
-            if (complete || full || reader.isStopped() || ticker.nanos() - event.arrivalNanos >= EVENT_NANOS_MAX) {
-                releaseEvent();
+            if (complete || full || reader.isStopped() || event.isOverdue(ticker.nanos())) {
+                fed |= event.release();
             }
             passedUpTo = open && !key.overtaken ? lastNumber : passedUpTo;
-        }
-
-        void releaseEvent() {
-            if (event != null) {
-                event.held = false;
-                event = null;
-                fed = true;
-            }
         }
 
         void update(boolean nowInTurn, boolean nowRests, boolean nowAwaited) {
@@ -422,6 +431,7 @@ public final class SyslogReplay extends Replay {
 
         private void chooseDirector() {
             var directors = source.directors;
+            directorCount = Math.max(directorCount, directors.selectable().size());
             var last = source.dealtTo == null ? endpoints.get(source) : source.dealtTo;
             var next = last != null && directors.isSelectable(last) ? last : directors.pickFor(source.address);
             next = next != null && balance.tooSlow.contains(next.director()) ? directors.pick(balance.tooSlow) : next;
@@ -454,6 +464,11 @@ public final class SyslogReplay extends Replay {
         @Override
         public IpAddress source() {
             return source.address;
+        }
+
+        @Override
+        public ReplayedQueue replayed() {
+            return moves;
         }
 
         @Override

@@ -8,9 +8,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 public final class AsideSchedule {
@@ -38,6 +40,9 @@ public final class AsideSchedule {
 
     /// At most one for each target, or two levels would pass messages back and forth.
     private final Map<String, SpoolQueue> retried = new HashMap<>();
+
+    /// Those of them that have had to give way since their retry began.
+    private final Set<SpoolQueue> lastTries = new HashSet<>();
 
     private volatile @Nullable SpoolQueue givingWay;
     private volatile long writableNanos;
@@ -70,7 +75,8 @@ public final class AsideSchedule {
 
     /// @param complete whether each message has had its try
     public synchronized void endRetry(SpoolQueue queue, boolean complete) {
-        if (retried.remove(queue.id.target(), queue) && complete) {
+        boolean wasLastTry = lastTries.remove(queue);
+        if (retried.remove(queue.id.target(), queue) && complete && !wasLastTry) {
             dueNanos.remove(queue);
         }
     }
@@ -88,6 +94,14 @@ public final class AsideSchedule {
     /// Whether those are the first ones of `queue`.
     public boolean givesWay(SpoolQueue queue) {
         return queue.equals(givingWay);
+    }
+
+    /// Whether the running retry of `queue` drops what stays refused. It reads on only while `queue` gives way.
+    public synchronized boolean isLastTry(SpoolQueue queue) {
+        if (givesWay(queue)) {
+            lastTries.add(queue);
+        }
+        return lastTries.contains(queue);
     }
 
     public boolean isDiskFull() {
@@ -121,7 +135,10 @@ public final class AsideSchedule {
             asideBytes += queue.segments.all().stream()
                     .mapToLong(segment -> segment.bytes)
                     .sum();
-            usedBytes -= first(queue).confirmedBytes();
+            // A retry that only moves messages on is about to free what it has moved.
+            usedBytes -= retried.containsValue(queue) && !lastTries.contains(queue)
+                    ? first(queue).confirmedBytes()
+                    : 0;
         }
         boolean hasWaiting = queues.stream().anyMatch(queue -> !queue.id.isAside() && queue.undeliveredMessages() > 0);
         return asideBytes >= disk.sizeBytes / KEPT_SHARE

@@ -45,6 +45,10 @@ public record SpoolBatch(
         void visit(int start, int length);
     }
 
+    public boolean mayBeAtDirector() {
+        return sentBefore || export != null && export.refused;
+    }
+
     public SpoolBatch arrivedAt(long epochMillis) {
         return new SpoolBatch(origin, kind, epochMillis, sentBefore, messages, payload, export);
     }

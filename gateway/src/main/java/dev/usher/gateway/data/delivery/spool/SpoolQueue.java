@@ -196,28 +196,19 @@ public final class SpoolQueue {
 
     /// How many messages must be delivered before a new one may bypass the spool. It errs on the high side.
     ///
-    /// @param source null for any
+    /// @param source null for any, without the queues of single Devices
     public long messagesAhead(@Nullable IpAddress source) {
         var now = backlog;
         long last = source == null || main != null ? appended.get() : lastOfSource.get(bucket(source));
         long delivered = Math.max(now.delivered, passed.of(source));
         long ahead = now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
         // These are read last, as messages move there before they count as delivered here.
-        return Math.max(ahead, messagesInDeviceQueue(source));
+        return source == null ? ahead : Math.max(ahead, messagesInDeviceQueue(source));
     }
 
-    /// The same for the queue of `source` alone; for null, the most in any Device's queue.
-    public long messagesInDeviceQueue(@Nullable IpAddress source) {
-        if (ofDevices.isEmpty()) {
-            return 0;
-        }
-        if (source == null) {
-            return ofDevices.values().stream()
-                    .mapToLong(each -> each.messagesAhead(null))
-                    .max()
-                    .orElse(0);
-        }
-        var own = ofDevices.get(source);
+    /// The same for the queue of `source` alone.
+    public long messagesInDeviceQueue(IpAddress source) {
+        var own = ofDevices.isEmpty() ? null : ofDevices.get(source);
         return own == null ? 0 : own.messagesAhead(null);
     }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.tcp;
 
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.BacklogOwner;
+import dev.usher.gateway.data.delivery.queue.Batches;
 import dev.usher.gateway.data.delivery.queue.FailedAttempts;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
@@ -81,7 +82,7 @@ final class MessageTrial {
     }
 
     /// Draws the conclusions from a transfer that has failed with `written`.
-    void onFailed(Transfer failed, MessageQueue.Batches written) {
+    void onFailed(Transfer failed, Batches written) {
         var blame = failed.failure().blame();
         if (blame == Transfer.Blame.NONE) {
             return;
@@ -99,7 +100,7 @@ final class MessageTrial {
     }
 
     /// Divides `written`, or removes the messages that are given up from it. Returns whether its sender seems harmful.
-    private boolean onBrokenConnection(EndpointHealth failed, MessageQueue.Batches written) {
+    private boolean onBrokenConnection(EndpointHealth failed, Batches written) {
         if (written.bytes() == 0) {
             return false;
         }
@@ -121,7 +122,7 @@ final class MessageTrial {
     }
 
     /// Returns false if all messages have one source and one shape.
-    private boolean divide(MessageQueue.Batches written) {
+    private boolean divide(Batches written) {
         var origins = owner.origins();
         var frames = written.stream()
                 .flatMap(batch -> batch.frames(origins.noteBytes()).stream())

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.tcp;
 
 import dev.usher.gateway.data.delivery.queue.BacklogContext;
+import dev.usher.gateway.data.delivery.queue.Batches;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.queue.Transfer;
@@ -104,7 +105,7 @@ public final class TcpTransfers implements Transfers {
     }
 
     @Override
-    public void onFailed(Transfer failed, MessageQueue.Batches written) {
+    public void onFailed(Transfer failed, Batches written) {
         trial.onFailed(failed, written);
     }
 }

@@ -32,9 +32,13 @@ final class DatagramOrigins implements BatchOrigins {
     private static final class Run {
         final SpoolOrigin origin;
         final ByteArrayOutputStream payload = new ByteArrayOutputStream();
+        /// How many datagrams of its source the batch has before it.
+        final int earlier;
+
         int datagrams;
 
-        Run(SpoolOrigin origin) {
+        Run(SpoolOrigin origin, int earlier) {
+            this.earlier = earlier;
             this.origin = origin;
         }
     }
@@ -78,7 +82,7 @@ final class DatagramOrigins implements BatchOrigins {
                     var origin = origins.removeFirst();
                     var run = latest.get(origin.source());
                     if (run == null || !run.origin.equals(origin)) {
-                        run = new Run(origin);
+                        run = new Run(origin, run == null ? 0 : run.earlier + run.datagrams);
                         runs.add(run);
                         latest.put(origin.source(), run);
                     }
@@ -87,6 +91,7 @@ final class DatagramOrigins implements BatchOrigins {
                     run.payload.write(bytes, start, length);
                     run.datagrams++;
                 });
+        var export = batch.export();
         for (var run : runs) {
             var payload = ByteBuffer.wrap(run.payload.toByteArray());
             queue.accept(
@@ -96,7 +101,10 @@ final class DatagramOrigins implements BatchOrigins {
                             batch.arrivalMillis(),
                             batch.sentBefore(),
                             run.datagrams,
-                            payload),
+                            payload,
+                            export == null
+                                    ? null
+                                    : new SpoolBatch.Export(export.stamp() + run.earlier, export.refused())),
                     () -> {});
         }
     }

@@ -128,12 +128,22 @@ public final class DatagramReplay extends Replay {
     @Override
     protected boolean prepare() {
         long nowNanos = backlogs.loop.nowNanos();
-        if (reader.isBlocked() || awaitsSlowDirectors(nowNanos)) {
+        if (reader.isBlocked() || followsDeviceQueue() || awaitsSlowDirectors(nowNanos)) {
             return false;
         }
         lastSentNanos = nowNanos;
         pace.refill(sessions.rate(), reader.queue.appendedMessages(), nowNanos);
         return true;
+    }
+
+    /// A listener that exported by OTLP may have left such queues. They go first, and one at a time, for the pace.
+    private boolean followsDeviceQueue() {
+        for (var queue : reader.queue.deviceQueues()) {
+            if (queue.messagesAhead(null) > 0) {
+                return !queue.equals(reader.queue);
+            }
+        }
+        return false;
     }
 
     /// The replay itself may be what makes a Director slow, so it pauses for a while.

@@ -102,7 +102,9 @@ public final class SharedConnections {
     /// Queues a datagram of about `length` bytes until the end of the round, and returns false if there is no room.
     public boolean append(SpoolOrigin origin, int length, MessageShape shape, Writer writer) {
         var lane = laneOf(
-                origin.source(), settings.spread() ? turns.next() : 0, shape != MessageShape.USUAL && byteStream);
+                origin.source(),
+                settings.spread() ? turns.next() : 0,
+                byteStream ? shape != MessageShape.USUAL : active.getFirst().hasOwnQueue(origin.source()));
         if (lane.exceeds(1)
                 && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
                         || relievedNanos != shared.loop.nowNanos())) {
@@ -192,6 +194,8 @@ public final class SharedConnections {
             deal();
         }
 
+        replaced.forEach(Lane::rescueIfBlocked);
+        active.forEach(Lane::rescueIfBlocked);
         replaced.forEach(lane -> lane.backlog.runPeriodicTasks(nowNanos));
         replaced.forEach(Lane::onQueueChanged);
         replaced.removeIf(lane -> lane.backlog.isFinished());
@@ -309,7 +313,11 @@ public final class SharedConnections {
                     : HashKeys.mix(home.director().name().value().hashCode());
             this.share = directors.share(home);
             this.backlog = new SyslogBacklog(
-                    settings, callbacks, shared.accounting(directors), shared.policy.overflows.of(null), this);
+                    settings,
+                    callbacks,
+                    shared.accounting(directors),
+                    shared.policy.overflows.of(key == null || byteStream ? null : key.source),
+                    this);
             if (home != null) {
                 backlog.moveTo(home);
             }
@@ -320,6 +328,20 @@ public final class SharedConnections {
                     && selectable.contains(home)
                     && home.equals(backlog.endpoint())
                     && share == directors.share(home);
+        }
+
+        boolean hasOwnQueue(IpAddress source) {
+            return backlog.overflow.hasOwnQueue(backlog, source);
+        }
+
+        /// Datagrams from before their source was set apart must not hold up the others while the spool is full.
+        void rescueIfBlocked() {
+            if (!byteStream
+                    && backlog.nextHasSource(this::hasOwnQueue)
+                    && !backlog.overflow.canProtect(backlog)
+                    && spoolEarlier()) {
+                backlog.overflow.rescue(backlog);
+            }
         }
 
         void onEndOfRound() {

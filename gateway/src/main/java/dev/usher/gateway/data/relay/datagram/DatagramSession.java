@@ -214,7 +214,7 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
     }
 
     DatagramSource sourceOf(SpoolBatch batch) {
-        return new DatagramSource(batch.origin(), prefix.length, batch.sentBefore());
+        return new DatagramSource(batch.origin(), prefix.length, batch.mayBeAtDirector());
     }
 
     /// Queues a spooled datagram, which has its origin already, and returns false if there is no room.

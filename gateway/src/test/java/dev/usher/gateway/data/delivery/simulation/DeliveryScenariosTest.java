@@ -172,7 +172,6 @@ class DeliveryScenariosTest {
 
     private static SimulatedProcess start(SimulatedSetup setup) {
         var world = new SimulatedWorld(1, _ -> setup, null);
-        world.audit.allowResends();
         var gateway = new SimulatedProcess(world, () -> {});
         pass(gateway, 1_000);
         return gateway;

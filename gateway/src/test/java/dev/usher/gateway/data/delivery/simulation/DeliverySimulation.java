@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.Count;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// has to drain. The promises are checked after every event.
 public final class DeliverySimulation {
     private static final int FAULTY_MILLIS = 10_000;
-    private static final int DRAIN_MILLIS_MAX = 100_000;
+    private static final int DRAIN_MILLIS_MAX = 90_000;
+    private static final int LONG_FAULT_PERCENT = 3;
+    private static final int LONG_REFUSAL_PERCENT = 25;
+
+    /// What is aside is tried again at growing intervals.
+    private static final int ASIDE_MILLIS_MAX = 3_600_000;
 
     /// By then a process has found what an earlier one left on the disk.
     private static final int ADOPTION_MILLIS = 1100;
@@ -24,6 +30,7 @@ public final class DeliverySimulation {
     private final SimulatedTime time;
     private final RandomGenerator random;
     private final MessageAudit audit;
+    private final ExportFaults exportFaults;
     private final List<SimulatedProcess> running = new ArrayList<>();
 
     /// The counts of the processes that have ended.
@@ -36,7 +43,14 @@ public final class DeliverySimulation {
     private long held;
     private boolean syncsWereMissed;
     private boolean diskHasFailed;
-    private int timesOfRejection;
+    private boolean onlyRefusals;
+    private boolean holdsOnlyInvalid;
+    private int drainMillisMax = DRAIN_MILLIS_MAX;
+    private long countedLost;
+    private int faultyMillis = FAULTY_MILLIS;
+
+    /// How long the fault lasts that is beginning, if it is a long one; else 0.
+    private int longFaultMillis;
 
     private enum Fault {
         DIRECTOR,
@@ -52,6 +66,7 @@ public final class DeliverySimulation {
         POWER_FAILURE,
         RESTART,
         TAKEOVER,
+        SHORT_MEMORY,
         WRONG_ANSWERS
     }
 
@@ -60,6 +75,7 @@ public final class DeliverySimulation {
         this.time = world.time;
         this.random = world.random;
         this.audit = world.audit;
+        this.exportFaults = new ExportFaults(world);
     }
 
     /// Returns the names of the exceptions that the schedule has needed.
@@ -74,26 +90,31 @@ public final class DeliverySimulation {
     }
 
     private void plan() {
-        var setup = world.setup;
+
         world.exports = mayExport() && random.nextInt(3) == 0;
-        boolean datagrams = setup.transport() != SimulatedSetup.Transport.TCP;
-        if (datagrams && setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES || !setup.resend()) {
-            audit.allowCountedLosses();
+        if (world.exports && world.transport != SimulatedSetup.Transport.UDP) {
+            exportFaults.plan();
+            onlyRefusals = random.nextInt(3) == 0;
         }
-        if (setup.queueBytes() < SimulatedSetup.AMPLE_BYTES) {
-            audit.allowResends();
+        time.after(1000, this::checkExports);
+        if (random.nextInt(3) == 0) {
+            world.loopDelays = List.of(Duration.ofMillis(random.nextInt(2)), Duration.ofMillis(random.nextInt(6)));
+            world.note("event loops", world.loopDelays);
         }
         start();
+        if (random.nextInt(100) < (onlyRefusals ? LONG_REFUSAL_PERCENT : LONG_FAULT_PERCENT)) {
+            planLongFault();
+        }
         for (int i = 5 + random.nextInt(20); i > 0; i--) {
             time.after(random.nextInt(FAULTY_MILLIS), this::send);
         }
         int at = 0;
-        for (int i = random.nextInt(9); i > 0; i--) {
+        for (int i = random.nextInt(onlyRefusals ? 4 : 9); i > 0; i--) {
             // Faults that follow each other closely find the most.
             at = i % 3 == 0 || random.nextBoolean()
                     ? random.nextInt(FAULTY_MILLIS - SYNC_MILLIS)
                     : Math.min(at + duration(), FAULTY_MILLIS - SYNC_MILLIS);
-            var fault = world.exports && random.nextInt(3) == 0
+            var fault = onlyRefusals || world.exports && random.nextInt(3) == 0
                     ? Fault.WRONG_ANSWERS
                     : random.nextInt(4) == 0 ? Fault.DIRECTOR : any(Fault.values());
 
@@ -102,8 +123,24 @@ public final class DeliverySimulation {
         }
     }
 
+    private void planLongFault() {
+        int millis = random.nextInt(30_000, 120_000);
+        var fault = onlyRefusals || world.exports && random.nextBoolean()
+                ? Fault.WRONG_ANSWERS
+                : any(Fault.DIRECTOR, Fault.ALL_DIRECTORS, Fault.DRAIN, Fault.FAILED_WRITES, Fault.SHORT_MEMORY);
+        faultyMillis += millis;
+        time.after(random.nextInt(FAULTY_MILLIS), () -> {
+            longFaultMillis = millis;
+            begin(fault);
+            longFaultMillis = 0;
+        });
+        for (int i = 0; i < 20; i++) {
+            time.after(random.nextInt(faultyMillis), this::send);
+        }
+    }
+
     private void drain() {
-        while (time.millis() <= FAULTY_MILLIS + ADOPTION_MILLIS || held > 0 || running.size() > 1) {
+        while (time.millis() <= faultyMillis + ADOPTION_MILLIS || held > 0 && !holdsOnlyInvalid || running.size() > 1) {
             step();
         }
         running.getLast().stop();
@@ -111,7 +148,7 @@ public final class DeliverySimulation {
             step();
         }
         audit.check(earlierReceived, unadopted, earlierLost, earlierDuplicated);
-        audit.onEnd(earlierLost);
+        audit.onEnd(earlierLost, world.stored());
     }
 
     private void step() {
@@ -135,9 +172,33 @@ public final class DeliverySimulation {
             lost += lostBy(process);
             duplicated += process.counters.total(Count.POSSIBLY_DUPLICATED);
             process.checkMemory();
+            if (world.exportAudit.hadRefusals() && (diskHasFailed || process.isSpoolNearlyFull())) {
+                world.exportAudit.onSpoolShort();
+            }
+        }
+        if (lost > countedLost) {
+            countedLost = lost;
+            world.excuses.onLossCounted();
         }
         audit.check(received, held + inDoubt, lost, duplicated);
-        MessageAudit.require(time.millis() < DRAIN_MILLIS_MAX, "does not drain", held);
+        MessageAudit.require(time.millis() < faultyMillis + drainMillisMax, "does not drain", held);
+    }
+
+    private void checkExports() {
+        time.after(1000, this::checkExports);
+        if (!world.exportAudit.hadRefusals()) {
+            return;
+        }
+        var stored = world.stored();
+        if (stored.stream().anyMatch(each -> each.wasAside && (!each.invalid || !world.exports))) {
+            drainMillisMax = ASIDE_MILLIS_MAX;
+        }
+        if (world.exports
+                && world.transport != SimulatedSetup.Transport.UDP
+                && world.setup.spoolBytes() == SimulatedSetup.AMPLE_BYTES) {
+            world.exportAudit.checkDelays();
+        }
+        holdsOnlyInvalid = time.millis() > faultyMillis && world.exportAudit.holdsOnlyInvalid(held, stored);
     }
 
     private static long lostBy(SimulatedProcess process) {
@@ -146,11 +207,13 @@ public final class DeliverySimulation {
 
     private void send() {
         if (listens()) {
+            int first = audit.received();
             running.getLast()
                     .receive(
                             random.nextInt(SimulatedWorld.DEVICES),
                             1 + random.nextInt(random.nextInt(6) == 0 ? any(10, 10, 25, 25, 25, 140) : 2));
             int received = audit.received();
+            audit.messages().subList(first, received).forEach(exportFaults::onReceived);
             time.after(500, () -> checkNothingWaitsOnlyInMemory(received));
         }
     }
@@ -158,25 +221,27 @@ public final class DeliverySimulation {
     private void checkNothingWaitsOnlyInMemory(int received) {
         if (world.setup.spoolBytes() == SimulatedSetup.AMPLE_BYTES && !diskHasFailed) {
             var unsent = audit.neverSent(received);
-            long dropped = earlierLost
-                    + running.stream().mapToLong(DeliverySimulation::lostBy).sum();
+
             MessageAudit.require(
-                    unsent.size() <= dropped || world.stored().containsAll(unsent), "waits only in memory", unsent);
+                    unsent.isEmpty() || world.stored().containsAll(unsent), "waits only in memory", unsent);
         }
     }
 
     private void begin(Fault fault) {
         world.note("FAULT", fault);
         var director = world.directors.get(random.nextInt(random.nextBoolean() ? 1 : world.directors.size()));
-        if (fault != Fault.NEW_ROUTES && fault != Fault.NEW_LISTENER && fault != Fault.WRONG_ANSWERS) {
-            audit.allowResends();
+
+        if (fault != Fault.WRONG_ANSWERS) {
+            world.exportAudit.hadOtherFaults = true;
+            world.exportAudit.onFault(longFaultMillis);
         }
         switch (fault) {
             case DIRECTOR -> fail(List.of(director), any(SimulatedCollector.Condition.values()));
             case ALL_DIRECTORS -> fail(world.directors, any(SimulatedCollector.Condition.values()));
             case HANG_AND_DEATH -> hangAndDie(director);
             case HALF_CLOSE -> halfClose(director);
-            case WRONG_ANSWERS -> answerWrongly(random.nextBoolean() ? List.of(director) : world.directors);
+            case WRONG_ANSWERS -> exportFaults.begin(director, faultMillis());
+            case SHORT_MEMORY -> shortenMemory();
             case DRAIN -> drainDirector(director);
             case NEW_ROUTES -> changeRoutes();
             case NEW_LISTENER -> replaceListener();
@@ -196,7 +261,7 @@ public final class DeliverySimulation {
                 start();
             }
         }
-        later(this::send);
+        time.after(faultMillis(), this::send);
     }
 
     private void fail(List<SimulatedCollector> directors, SimulatedCollector.Condition condition) {
@@ -214,20 +279,11 @@ public final class DeliverySimulation {
         return world.setup.resend();
     }
 
-    private void answerWrongly(List<SimulatedCollector> directors) {
-        int status = any(308, 400, 401, 404, 413, 415, 429, 500, 502, 503);
-        world.note("answers " + status, directors);
-        if ((status == 400 || status == 500) && ++timesOfRejection > 1) {
-            // A Director that rejects, accepts and rejects again cannot be told from a bad message.
-            audit.allowCountedLosses();
-        }
-        if (status == 500 || status == 502) {
-            audit.allowResends();
-        }
-        directors.forEach(each -> each.status = status);
+    private void shortenMemory() {
+        world.memory = any(SimulatedWorld.Memory.SHORT, SimulatedWorld.Memory.EXHAUSTED);
         later(() -> {
-            world.note("answers 200", directors);
-            directors.forEach(each -> each.status = 200);
+            world.note("heals", "memory");
+            world.memory = SimulatedWorld.Memory.PLENTIFUL;
         });
     }
 
@@ -257,6 +313,7 @@ public final class DeliverySimulation {
         running.forEach(SimulatedProcess::reroute);
         later(() -> {
             if (director.drained) {
+                world.excuses.onFaultOf(director);
                 running.forEach(each -> each.cut(director, RejectionCause.DIRECTOR_DRAINED));
             }
         });
@@ -273,6 +330,7 @@ public final class DeliverySimulation {
         }
         world.note("routes", next);
         world.routing = next;
+        world.excuses.onNewRoutes();
         running.forEach(SimulatedProcess::reroute);
     }
 
@@ -290,10 +348,12 @@ public final class DeliverySimulation {
 
     private void failDisk(Consumer<Boolean> fails) {
         syncsWereMissed = true;
-        audit.allowCountedLosses();
         diskHasFailed = true;
         fails.accept(true);
-        later(() -> {
+        long millis = faultMillis();
+        world.excuses.onDiskFails(millis);
+        world.exportAudit.onFault(millis);
+        time.after(millis, () -> {
             world.note("heals", "disk");
             fails.accept(false);
         });
@@ -318,9 +378,8 @@ public final class DeliverySimulation {
             audit.allowLoss(
                     each -> !stored.contains(each) && (syncsWereMissed || !synced.contains(each)),
                     GuaranteeException.POWER_FAILURE);
-            audit.allowCountedLosses();
             audit.allowOvertaking(each -> each.sends > 0 && !world.setup.resend(), GuaranteeException.POWER_FAILURE);
-            audit.allowUncountedResends(GuaranteeException.POWER_FAILURE);
+            world.excuses.onPowerFailure(syncsWereMissed ? 0 : time.millis() - SYNC_MILLIS, stored);
         });
     }
 
@@ -329,9 +388,7 @@ public final class DeliverySimulation {
     }
 
     private void stop() {
-        if (!world.setup.hasSpool()) {
-            audit.allowCountedLosses();
-        }
+
         if (listens()) {
             running.getLast().stop();
         }
@@ -342,6 +399,10 @@ public final class DeliverySimulation {
             world.note("starts beside", running.size());
             if (!running.isEmpty()) {
                 world.onNewPath(_ -> true);
+            }
+            if (diskHasFailed) {
+                // It first has to rewrite what an earlier process could not sync.
+                world.excuses.onDiskFails(0);
             }
             running.add(new SimulatedProcess(world, this::onProcessEnded));
             adoptedMillis = time.millis() + ADOPTION_MILLIS;
@@ -359,9 +420,15 @@ public final class DeliverySimulation {
         adoptedMillis = time.millis() + ADOPTION_MILLIS;
     }
 
-    /// No fault outlasts the faulty time.
     private void later(Runnable task) {
-        time.after(Math.min(duration(), Math.max(0, FAULTY_MILLIS - time.millis())), task);
+        long millis = faultMillis();
+        world.exportAudit.onFault(millis);
+        time.after(millis, task);
+    }
+
+    /// No fault outlasts the faulty time.
+    private long faultMillis() {
+        return Math.min(longFaultMillis > 0 ? longFaultMillis : duration(), Math.max(0, faultyMillis - time.millis()));
     }
 
     private int duration() {

@@ -158,7 +158,6 @@ class EventsOfSeveralLinesTest {
         write(gateway, 3, 400);
         gateway.world.time.pass(70_000);
         gateway.world.connectionsMax = 4;
-        gateway.world.audit.allowResends();
 
         for (int i = 0; i < 10; i++) {
             write(gateway, 1, 0);

@@ -41,7 +41,6 @@ class KindsOfDirectorsTest {
     void aStrictParserCostsOnlyTheLinesThatItRejects(Transport transport, int spoolBytes) {
         var gateway = start(transport, spoolBytes, new Traits(Closing.AT_A_LINE_WITHOUT_PRIORITY, 7, true));
         var audit = gateway.world.audit;
-        audit.allowResends();
 
         for (int i = 0; i < 300; i++) {
             gateway.receive(i < 100 ? i % 2 : 0, 1);
@@ -97,7 +96,6 @@ class KindsOfDirectorsTest {
         var gateway = start(Transport.TCP, SimulatedSetup.AMPLE_BYTES, Traits.USUAL);
         var world = gateway.world;
         world.devicesDisconnect = false;
-        world.audit.allowResends();
         gateway.receive(0, 12);
         world.time.pass(100);
         var error = new AtomicLong();

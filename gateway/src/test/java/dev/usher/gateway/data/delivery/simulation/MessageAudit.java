@@ -22,6 +22,7 @@ final class MessageAudit {
     boolean omitsPriorities;
 
     private final SimulatedSetup setup;
+    private final SimulatedTime time;
     private final Trace trace;
     private final List<Message> messages = new ArrayList<>();
 
@@ -32,9 +33,11 @@ final class MessageAudit {
     private int missing;
 
     private long resends;
-    private @Nullable GuaranteeException uncountedResends;
-    private boolean mayCountLosses;
-    private boolean mayResend;
+
+    /// Those of the resends that a power failure has hidden from the gateway.
+    private long hiddenResends;
+
+    private int excusedLosses;
 
     interface Trace {
         void note(String what, Object subject);
@@ -57,11 +60,37 @@ final class MessageAudit {
 
         int sends;
         long lastResend;
+        long receivedMillis;
+
+        /// Until when the gateway may have to send it, unless a fault comes between.
+        long neededUntilMillis = Long.MAX_VALUE;
+
+        /// Whether its last sending has met a fault, which explains one repeat.
+        boolean failed;
+
+        /// Whether it was on disk when a replay had to begin again.
+        boolean rewound;
+
+        /// Whether the disk may have forgotten that it was sent.
+        boolean mayBeRepeatedUncounted;
+
+        /// Whether the gateway can only count it if its last sending fails.
+        boolean lacksCopy;
+
+        boolean sentByUdp;
+        boolean wasAside;
+
+        /// How often it was on disk at one time, and at least 1. A move copies before it deletes.
+        int copiesMax = 1;
+
+        @Nullable
+        SimulatedCollector lastDirector;
 
         @Nullable
         SimulatedStream lastWay;
 
         private int inTransit;
+        private boolean mayBeGivenUp;
         private @Nullable GuaranteeException mayBeLost;
         private @Nullable GuaranteeException mayBeLate;
 
@@ -78,6 +107,15 @@ final class MessageAudit {
             return ((hasPriority ? "<1>" : "---") + (number + 1)).getBytes(StandardCharsets.US_ASCII);
         }
 
+        /// Whether it has yet to be read, and nothing excuses its loss.
+        boolean isOwed() {
+            return !read && mayBeLost == null && !mayBeGivenUp;
+        }
+
+        boolean keepsOrder() {
+            return mayBeLate == null;
+        }
+
         private int missing() {
             return read || inTransit > 0 || mayBeLost != null ? 0 : 1;
         }
@@ -88,7 +126,8 @@ final class MessageAudit {
         }
     }
 
-    MessageAudit(SimulatedSetup setup, Trace trace) {
+    MessageAudit(SimulatedSetup setup, SimulatedTime time, Trace trace) {
+        this.time = time;
         this.setup = setup;
         this.trace = trace;
     }
@@ -97,6 +136,7 @@ final class MessageAudit {
     Message receive(int device) {
         var message = new Message(messages.size(), device);
         message.mayBeLate = setup.spread() ? GuaranteeException.SPREAD : null;
+        message.receivedMillis = time.millis();
         messages.add(message);
         message.hasPriority = setup.traits().withoutPriorityEvery() == 0
                 || device == 0
@@ -116,25 +156,35 @@ final class MessageAudit {
     }
 
     void onSent(Message message) {
-        trace.note("sent", message);
-        sent.add(message);
-        if (message.sends++ > 0) {
-            message.lastResend = ++resends;
-            require(mayResend && !message.settled, "sent again without a reason", message);
-        }
         if (!message.read && highestSent[message.device] > message.number) {
             onLate(message);
         }
         highestSent[message.device] = Math.max(highestSent[message.device], message.number);
+        onSentOutOfOrder(message);
+    }
+
+    /// For a probe, and for a request that will be refused: neither takes a place in the order.
+    void onSentOutOfOrder(Message message) {
+        trace.note("sent", message);
+        sent.add(message);
+        if (message.sends++ > 0) {
+            message.lastResend = ++resends;
+            hiddenResends += message.mayBeRepeatedUncounted ? 1 : 0;
+            boolean excused = message.rewound || message.failed && (setup.hasSpool() || setup.resend());
+            require(excused && !message.settled, "sent again without a reason", message);
+        }
+        message.failed = false;
         missing -= message.missing();
         message.inTransit++;
         message.mayBeLost = null;
         message.precedes = Integer.MAX_VALUE;
     }
 
-    /// `message` is in an export that will be refused, which the gateway learns only from the answer.
-    void onRefusalPending(Message message) {
-        message.precedes = Integer.MAX_VALUE;
+    void onFoundOnDisk(Message message, int copies) {
+        if (copies > message.copiesMax) {
+            excusedLosses += message.mayBeGivenUp ? copies - message.copiesMax : 0;
+            message.copiesMax = copies;
+        }
     }
 
     private void onLate(Message message) {
@@ -167,11 +217,11 @@ final class MessageAudit {
         return messages.size();
     }
 
-    /// Those among the first `count` that were never sent, and that no exception covers.
+    /// Those among the first `count` that were never sent, and that may not be lost.
     List<Message> neverSent(int count) {
         return messages.stream()
                 .limit(count)
-                .filter(each -> each.sends == 0 && !each.offered && each.mayBeLost == null)
+                .filter(each -> each.sends == 0 && !each.offered && each.mayBeLost == null && !each.mayBeGivenUp)
                 .toList();
     }
 
@@ -196,18 +246,17 @@ final class MessageAudit {
         }
     }
 
-    void allowUncountedResends(GuaranteeException exception) {
-        uncountedResends = exception;
+    /// The guarantees name a counted loss for `message`.
+    void allowCountedLoss(Message message, String reason) {
+        if (!message.mayBeGivenUp) {
+            trace.note("may be given up, " + reason, message);
+            message.mayBeGivenUp = true;
+            excusedLosses += message.copiesMax;
+        }
     }
 
-    /// A fault has happened for which the guarantees name a counted loss.
-    void allowCountedLosses() {
-        mayCountLosses = true;
-    }
-
-    /// A fault has happened for which they name duplicates.
-    void allowResends() {
-        mayResend = setup.hasSpool() || setup.resend();
+    void allowCountedLoss(Predicate<Message> which, String reason) {
+        messages.stream().filter(which).forEach(each -> allowCountedLoss(each, reason));
     }
 
     /// @param held what the gateway says is waiting, spooled or in doubt
@@ -219,15 +268,21 @@ final class MessageAudit {
                     "lost uncounted",
                     messages.stream().filter(each -> each.missing() > 0).toList());
         }
-        require(lost == 0 || mayCountLosses, "given up without a reason", lost);
+        require(lost <= excusedLosses, "given up without a reason", lost);
         if (resends > duplicated) {
-            require(uncountedResends != null, "duplicates are not counted", resends - duplicated);
-            needed.add(Objects.requireNonNull(uncountedResends));
+            require(resends - hiddenResends <= duplicated, "duplicates are not counted", resends - duplicated);
+            needed.add(GuaranteeException.POWER_FAILURE);
         }
     }
 
-    void onEnd(long lost) {
-        var unread = messages.stream().filter(each -> !each.read).toList();
+    void onEnd(long lost, Set<Message> stored) {
+        var unread = messages.stream()
+                .filter(each -> !each.read && !(each.invalid && stored.contains(each)))
+                .toList();
+        var unexcused = unread.stream()
+                .filter(each -> each.missing() > 0 && !each.mayBeGivenUp)
+                .toList();
+        require(unexcused.isEmpty(), "given up without a reason of its own", unexcused);
         if (unread.size() > lost) {
             unread.stream().map(each -> each.mayBeLost).filter(Objects::nonNull).forEach(needed::add);
         }

@@ -104,7 +104,6 @@ class ReplayOrderTest {
                 1, _ -> SimulatedSetup.usual(transport, SimulatedSetup.AMPLE_BYTES, Traits.USUAL), null);
         world.exports = exports;
         world.devicesDisconnect = false;
-        world.audit.allowResends();
         var gateway = new SimulatedProcess(world, () -> {});
         world.time.pass(1_000);
         gateway.receive(0, 1);

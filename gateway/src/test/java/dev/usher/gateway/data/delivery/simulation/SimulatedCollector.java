@@ -11,6 +11,7 @@ final class SimulatedCollector {
     final List<SimulatedStream> streams = new ArrayList<>();
     Condition condition = Condition.RUNNING;
     boolean drained;
+    long lastFaultMillis = Long.MIN_VALUE;
 
     /// Its answer to every export; 413 only to those with more than three messages.
     int status = 200;
@@ -45,6 +46,7 @@ final class SimulatedCollector {
 
         world.note(next.name(), this);
         condition = next;
+        world.excuses.onFaultOf(this);
         if (next != Condition.SLOW && next != Condition.PAUSED) {
             datagrams.forEach(each -> world.audit.onArrived(each, next == Condition.RUNNING));
             datagrams.clear();
@@ -56,13 +58,6 @@ final class SimulatedCollector {
                 case RUNNING, REFUSING, SLOW, PAUSED -> stream.serve();
             }
         }
-    }
-
-    int statusFor(List<MessageAudit.Message> export) {
-        if (status != 200 && (status != 413 || export.size() > 3)) {
-            return status;
-        }
-        return export.stream().anyMatch(each -> each.invalid) ? world.statusOfInvalid : 200;
     }
 
     boolean reads() {

@@ -3,10 +3,10 @@ package dev.usher.gateway.data.delivery.simulation;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.otlp.LogExporter;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
-import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.delivery.simulation.SimulatedStore.Decision;
+import dev.usher.gateway.data.delivery.simulation.SimulatedStore.Reason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
@@ -35,9 +35,8 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
     }
 
     @Override
-    public Request send(
-            DirectorSelector directors, EndpointHealth endpoint, int place, ByteBuf body, Consumer<Answer> done) {
-        var request = new Sent(process, process.routes.of(endpoint), read(ByteBufUtil.getBytes(body)), done);
+    public Request send(Target target, ByteBuf body, Consumer<Answer> done) {
+        var request = new Sent(process, process.routes.of(target.endpoint()), read(ByteBufUtil.getBytes(body)), done);
         body.release();
         request.begin();
         return request;
@@ -75,6 +74,7 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
         private final SimulatedHealth health;
         private final List<MessageAudit.Message> messages;
         private final Consumer<Answer> done;
+        private final long sentMillis;
         private boolean connected;
         private boolean cancelled;
 
@@ -88,6 +88,7 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
             this.health = health;
             this.messages = messages;
             this.done = done;
+            this.sentMillis = world.time.millis();
         }
 
         void begin() {
@@ -96,55 +97,47 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
             world.note("exports to " + health.director, messages);
             if (!connected) {
                 health.eject("refused");
-                answer(0);
+                answer(new Decision(SimulatedStore.CLOSED, Reason.OUTAGE));
                 return;
             }
-            int status = health.director.statusFor(messages);
-            if (health.director.status == 400 || health.director.status == 500) {
-                // The Director may recover in the middle of a search.
-                world.audit.allowOvertaking(messages::contains, GuaranteeException.SUSPECT_MESSAGES);
-            }
-            if (health.director.status != 200) {
-                messages.forEach(world.audit::onRefusalPending);
-            }
-            // Only these can leave the messages at the Director.
-            if (status == 200 || status == 500 || status == 502) {
-                messages.forEach(world.audit::onSent);
-                process(status);
-            } else {
-                answer(status);
-            }
+            var decision = world.store.decide(health.director, messages);
+            world.exportAudit.onRequest(health.director, messages, decision);
+            process(decision);
         }
 
-        private void process(int status) {
+        private void process(Decision decision) {
             switch (health.director.condition) {
-                case SLOW, PAUSED -> world.time.after(50, () -> process(status));
+                case SLOW, PAUSED -> world.time.after(50, () -> process(decision));
                 case DEAD, PROXY_WITHOUT_COLLECTOR -> {
                     messages.forEach(each -> world.audit.onArrived(each, false));
-                    answer(health.director.accepts() ? 502 : 0);
+                    answer(new Decision(health.director.accepts() ? 502 : SimulatedStore.CLOSED, Reason.OUTAGE));
                 }
                 case RUNNING, REFUSING -> {
-                    boolean stores = status == 200 || world.random.nextBoolean();
-                    messages.forEach(each -> world.audit.onArrived(each, stores && !each.invalid));
-                    answer(status);
+                    world.store.read(messages, decision);
+                    answer(decision);
                 }
             }
         }
 
-        private void answer(int status) {
+        private void answer(Decision decision) {
+            int status = decision.status();
             long waitMillis = status == 429 ? world.random.nextInt(3) * 1000L : -1;
-            var outcome =
-                    status == 0 ? ExchangeOutcome.UNANSWERED : ExchangeOutcome.ofAnswer(status, null, waitMillis >= 0);
+            var outcome = status == SimulatedStore.CLOSED
+                    ? ExchangeOutcome.UNANSWERED
+                    : ExchangeOutcome.ofAnswer(status, null, waitMillis >= 0);
             process.timers.after(
                     Duration.ofMillis(world.random.nextInt(20) == 0 ? 450 : 1 + world.random.nextInt(20)), () -> {
                         if (!cancelled) {
                             world.note("answered " + status, messages);
-                            if (status != 200 && status != 413) {
-                                messages.forEach(world.audit::onFailureShown);
+                            Runnable answer =
+                                    () -> done.accept(new Answer(outcome, "status_" + status, waitMillis, 0, null));
+                            if (decision.accepts()) {
+                                world.exportAudit.onAccepted(health.director, messages, sentMillis);
+                                answer.run();
+                            } else {
+                                world.exportAudit.onRefused(
+                                        health.director, messages, sentMillis, decision.reason(), answer);
                             }
-                            // Without a spool, only what was in flight at a fault may be sent again.
-                            messages.forEach(each -> each.settled = status == 200 && !world.setup.hasSpool());
-                            done.accept(new Answer(outcome, "status_" + status, waitMillis, 0, null));
                         }
                     });
         }

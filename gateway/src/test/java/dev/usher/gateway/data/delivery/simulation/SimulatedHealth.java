@@ -68,6 +68,9 @@ final class SimulatedHealth {
         }
         world.note("checked as " + next, director);
         endpoint.director().updateHealthCheckStatus(new DirectorRuntimeState.HealthStatus(next, "", 0));
+        if (next != DirectorHealth.UP) {
+            world.excuses.onFailureShown(director);
+        }
         return next == DirectorHealth.DOWN;
     }
 
@@ -98,7 +101,7 @@ final class SimulatedHealth {
                 healthyMillis + millis - 2 * TICK_MILLIS));
     }
 
-    private int datagramDoubtMillis() {
+    int datagramDoubtMillis() {
         return world.setup.tcpCheck() ? 60_000 : 3_000;
     }
 

@@ -29,10 +29,13 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
     final ListenerSettings settings;
     final @Nullable Replays replays;
 
+    private final SimulatedLoop replayLoop;
+
     SimulatedListener(SimulatedProcess process) {
         this.process = process;
         this.world = process.world;
         this.settings = world.setup.listener(world.transport, world.exports);
+        this.replayLoop = process.anyLoop();
         var spool = process.spool();
         this.replays = spool == null ? null : new Replays(spool, this);
     }
@@ -86,7 +89,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
 
     @Override
     public final void execute(Runnable task) {
-        process.timers.after(world.taskDelay, task);
+        process.timers.after(world.taskDelay.plus(replayLoop.delay), task);
     }
 
     @Override
@@ -101,7 +104,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
 
     @Override
     public final UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors) {
-        return new SimulatedUpstream(process, syslog(), directors);
+        return new SimulatedUpstream(process, syslog(), directors, replayLoop);
     }
 
     @Override
@@ -111,7 +114,7 @@ abstract class SimulatedListener implements Replays.Environment, SyslogReplay.En
 
     @Override
     public final long roundBytes() {
-        return SimulatedSetup.WINDOW_BYTES;
+        return settings.protocol().exportsOtlp() ? world.exportRoundBytes : SimulatedSetup.WINDOW_BYTES;
     }
 
     @Override

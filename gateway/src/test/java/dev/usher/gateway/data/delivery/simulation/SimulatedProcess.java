@@ -11,15 +11,15 @@ import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.delivery.replay.Replays;
 import dev.usher.gateway.data.delivery.spool.SimulatedDisk;
 import dev.usher.gateway.data.delivery.spool.Spool;
+import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import dev.usher.gateway.data.delivery.tcp.DirectorConnections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// One process of the gateway, with one event loop.
+/// One process of the gateway.
 final class SimulatedProcess {
     private static final int SHUTDOWN_MILLIS = 3000;
 
@@ -29,7 +29,7 @@ final class SimulatedProcess {
     final SimulatedWorld world;
     final SimulatedTime.OfProcess timers;
     final SimulatedRoutes routes;
-    final Executor eventLoop;
+
     final DirectorConnections connections = new DirectorConnections();
     final ListenerCounts counters = SampleCounts.ofListener();
     final ExportLanes exportLanes = new ExportLanes();
@@ -41,6 +41,7 @@ final class SimulatedProcess {
 
     private final SimulatedDisk.@Nullable Mount mount;
     private final Runnable onEnded;
+    private final List<SimulatedLoop> loops;
 
     /// Those that a reload has replaced, and last the one that listens.
     private final List<SimulatedListener> listeners = new ArrayList<>();
@@ -51,7 +52,9 @@ final class SimulatedProcess {
         this.world = world;
         this.onEnded = onEnded;
         this.timers = world.time.new OfProcess();
-        this.eventLoop = task -> timers.after(Duration.ZERO, task);
+        this.loops = world.loopDelays.stream()
+                .map(delay -> new SimulatedLoop(timers, delay))
+                .toList();
         this.routes = new SimulatedRoutes(world);
         this.mount = world.setup.hasSpool() ? world.disk.open(timers, world.setup.spoolBytes()) : null;
         if (mount != null) {
@@ -64,6 +67,14 @@ final class SimulatedProcess {
     @Nullable
     Spool spool() {
         return mount == null ? null : mount.spool();
+    }
+
+    SimulatedLoop anyLoop() {
+        return loops.get(loops.size() == 1 ? 0 : world.random.nextInt(loops.size()));
+    }
+
+    boolean isSpoolNearlyFull() {
+        return mount != null && mount.spool().queues().stream().anyMatch(SpoolQueue::isNearlyFull);
     }
 
     boolean listens() {
@@ -84,6 +95,7 @@ final class SimulatedProcess {
 
     private void finishListeners() {
         for (var listener : listeners) {
+            world.excuses.onListenerEnds();
             listener.finish();
             listener.withReplays(Replays::finish);
         }
@@ -136,6 +148,7 @@ final class SimulatedProcess {
     private void shutDown() {
         unread.recallUnlessHealthy();
         if (world.time.millis() >= deadlineMillis) {
+            world.excuses.onDeadline(deadlineMillis - SHUTDOWN_MILLIS);
             for (var listener : listeners) {
                 listener.cutAll();
                 listener.withReplays(Replays::close);
@@ -165,6 +178,7 @@ final class SimulatedProcess {
         if (mount != null) {
             mount.kill();
         }
+        world.excuses.onRewind();
         onEnded.run();
     }
 

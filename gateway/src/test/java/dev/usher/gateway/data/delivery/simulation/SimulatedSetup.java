@@ -28,6 +28,7 @@ record SimulatedSetup(
         Traits traits) {
     static final int AMPLE_BYTES = 1 << 20;
     static final int WINDOW_BYTES = 2048;
+    static final int QUEUE_MILLIS = 3000;
     static final int CONFIRM_TIMEOUT_MILLIS = 5000;
 
     private static final Map<String, ListenerSettings> PARSED = new ConcurrentHashMap<>();
@@ -93,7 +94,7 @@ record SimulatedSetup(
         var confirmed = "resend: " + (resend ? "on" : "off") + ", messages: {resend_window: " + WINDOW_BYTES
                 + "B, confirm_interval: " + confirmIntervalMillis + "ms, confirm_timeout: " + confirmTimeoutMillis
                 + "ms" + (traits.closing == Closing.WHEN_IDLE_FOR_2_S ? ", director_idle_timeout: 2s" : "");
-        var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: 3s}, session: "
+        var udp = "protocol: udp, batch_delay: 0s, timeouts: {idle: 2s, queue: " + QUEUE_MILLIS + "ms}, session: "
                 + (spread ? "none" : "source");
         var otlp = ", director_protocol: otlp_http, messages: {confirm_timeout: " + confirmTimeoutMillis + "ms";
         var yaml = switch (current) {

@@ -11,6 +11,9 @@ import java.util.List;
 final class SimulatedStream implements StreamSocket {
     private static final int UNREAD_MAX = 25;
 
+    /// By then the gateway has judged the close of a healthy Director.
+    private static final int VERDICT_MILLIS = 4000;
+
     private final SimulatedWorld world;
     private final SimulatedHealth health;
     private final SimulatedCollector director;
@@ -64,7 +67,11 @@ final class SimulatedStream implements StreamSocket {
             director.streams.add(this);
             hasCollector = director.condition != SimulatedCollector.Condition.PROXY_WITHOUT_COLLECTOR;
             if (!hasCollector) {
-                world.time.after(director.retryMillis, this::closeAtDirector);
+                world.time.after(director.retryMillis, () -> {
+                    // The collector may be back by now.
+                    world.excuses.onFaultOf(director);
+                    closeAtDirector();
+                });
             }
 
             watchIdleness();
@@ -85,7 +92,11 @@ final class SimulatedStream implements StreamSocket {
             if (bytes.get(end) == '\n') {
                 written.add(world.audit.parse(bytes, start, end - start));
                 world.audit.onSent(written.getLast());
+                world.excuses.onSent(written.getLast(), director, false, !world.setup.resend());
                 written.getLast().lastWay = this;
+                if (mayFail()) {
+                    world.excuses.onFailed(written.getLast());
+                }
                 start = end + 1;
             }
         }
@@ -102,6 +113,21 @@ final class SimulatedStream implements StreamSocket {
                 serve();
             }
         });
+    }
+
+    private boolean mayFail() {
+        // A Director that lets a queue of datagrams fill while others answer is taken to hang.
+        boolean holdsUp = world.setup.traits().closing() == SimulatedSetup.Closing.A_SECOND_LATE
+                && world.setup.queueBytes() < SimulatedSetup.AMPLE_BYTES
+                && world.setup.transport() != SimulatedSetup.Transport.TCP
+                && world.setup.resend()
+                && world.setup.directors() > 1;
+        return holdsUp
+                || closedAtDirector
+                || halfClosedAtDirector
+                || !hasCollector
+                || parserFailed
+                || written.getFirst().failed;
     }
 
     private void checkSharing() {
@@ -125,6 +151,7 @@ final class SimulatedStream implements StreamSocket {
     @Override
     public void endOutput(Runnable then) {
         outputEnded = true;
+
         closesLate = health.endpoint.judge().status().manner() == CloseJudge.Manner.LATE;
         world.time.after(world.latencyMillis, () -> {
             endArrived = true;
@@ -157,6 +184,8 @@ final class SimulatedStream implements StreamSocket {
         for (var message : written) {
             if (!inputEnded && !wasReset) {
                 health.doubt(message, false, false);
+            } else if (equals(message.lastWay)) {
+                message.neededUntilMillis = world.time.millis() + VERDICT_MILLIS;
             }
             if (health.endpoint.judge().status().manner() == CloseJudge.Manner.ONE_AT_A_TIME) {
                 world.audit.allowLoss(message, GuaranteeException.SERIAL_DIRECTOR);
@@ -244,8 +273,9 @@ final class SimulatedStream implements StreamSocket {
             world.time.after(closing == SimulatedSetup.Closing.WHEN_IDLE_FOR_5_S ? 5000 : 2000, () -> {
                 if (lastReadMillis == since && director.reads()) {
                     // The gateway has yet to learn the timeout, and asks later on a connection that is not shared.
-                    if (!closedAtDirector && hasMessages() && !knewTimeout) {
-                        world.audit.allowResends();
+                    // With `resend: off` it does not ask.
+                    if (!closedAtDirector && hasMessages() && !(knewTimeout && world.setup.resend())) {
+                        written.forEach(world.excuses::onFailed);
                     }
                     closeAtDirector();
                 }
@@ -258,6 +288,7 @@ final class SimulatedStream implements StreamSocket {
                 && !message.hasPriority
                 && world.setup.traits().closing() == SimulatedSetup.Closing.AT_A_LINE_WITHOUT_PRIORITY) {
             parserFailed = true;
+            written.forEach(world.excuses::onFailed);
             world.time.after(300, this::closeAtDirector);
         }
         return !parserFailed;
@@ -281,6 +312,7 @@ final class SimulatedStream implements StreamSocket {
     void halfCloseAtDirector() {
         if (hasCollector && !halfClosedAtDirector) {
             halfClosedAtDirector = true;
+            world.excuses.onFaultOf(director);
             toGateway(() -> {
                 if (outputEnded) {
                     written.forEach(each -> world.audit.allowLoss(each, GuaranteeException.CLOSE_BY_CHANCE));

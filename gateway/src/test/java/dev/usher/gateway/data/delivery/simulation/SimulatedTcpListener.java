@@ -107,16 +107,17 @@ final class SimulatedTcpListener extends SimulatedListener {
             }
             var spool = process.spool();
             this.place = (spool == null ? new ConnectionOrder() : spool.connections).add(source);
+            var loop = process.anyLoop();
             this.backlogs = new SyslogBacklogs(
                     syslog(),
-                    new SimulatedUpstream(process, syslog(), directors),
+                    new SimulatedUpstream(process, syslog(), directors, loop),
                     accounting,
                     () -> spool == null
                             ? Overflow.WAIT
                             : new SpoolOverflow(
                                     spool, source, new SpoolTurn.OfConnection(source, place), syslog().queueTimeout()),
                     this);
-            place.hold(() -> execute(backlogs::advance));
+            place.hold(() -> loop.execute(backlogs::advance));
             connections.add(this);
             reroute();
         }
@@ -192,7 +193,8 @@ final class SimulatedTcpListener extends SimulatedListener {
         }
 
         boolean isFull() {
-            return backlogs.waitingBytes() >= syslog().queueBytes();
+            return backlogs.waitingBytes()
+                    >= (world.memory == SimulatedWorld.Memory.PLENTIFUL ? syslog().queueBytes() : 1);
         }
 
         @Override

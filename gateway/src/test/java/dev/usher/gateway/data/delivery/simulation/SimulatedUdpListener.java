@@ -48,6 +48,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
     private final SimulatedRoutes.Selectors selectors;
     private final DatagramBacklogs backlogs;
     private final DatagramRelay relay;
+    private final SimulatedLoop loop = process.anyLoop();
     private DirectorSelector authorised;
     private boolean receiving;
 
@@ -80,21 +81,30 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
     @Override
     void receive(int device, int messages) {
         for (int i = 0; i < messages; i++) {
-            int sender = world.random.nextInt(4) == 0 ? world.random.nextInt(SimulatedWorld.DEVICES) : device;
+            int sender = world.sourcesMix && world.random.nextInt(4) == 0
+                    ? world.random.nextInt(SimulatedWorld.DEVICES)
+                    : device;
             socket.add(
                     SimulatedWorld.addressOf(sender),
                     world.audit.receive(sender).bytes());
         }
-        if (world.setup.queueBytes() < SimulatedSetup.AMPLE_BYTES
-                && process.counters.total(Count.RECEIVED) + messages > COPIES_MIN) {
-            world.audit.allowCountedLosses();
-        }
+        var all = world.audit.messages();
+        long dropped = process.counters.total(Count.DROPPED);
         long bytesMax =
                 Math.max(backlogs.waitingBytes(), world.setup.queueBytes()) + SimulatedWorld.DEVICES * DATAGRAM_BYTES;
         usedSocket = false;
         receiving = true;
         socket.wake();
         receiving = false;
+        if (process.counters.total(Count.DROPPED) > dropped) {
+            world.excuses.onDroppedAtOnce(all.subList(all.size() - messages, all.size()));
+        }
+        if (world.setup.queueBytes() < SimulatedSetup.AMPLE_BYTES) {
+            all.stream()
+                    .limit(Math.max(0, all.size() - COPIES_MIN))
+                    .filter(each -> each.sentByUdp)
+                    .forEach(world.excuses::onCopyForgotten);
+        }
         MessageAudit.require(
                 usedSocket || backlogs.waitingBytes() <= bytesMax, "too much memory", backlogs.waitingBytes());
     }
@@ -116,10 +126,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
 
     @Override
     void finish() {
-        if (settings.protocol().syslog() == null && process.counters.balance().spooled() > 0) {
-            // A replay that ends keeps only its last datagrams, and counts the others if their Director fails.
-            world.audit.allowCountedLosses();
-        }
+
         relay.finish();
     }
 
@@ -174,10 +181,12 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         var message = world.audit.parse(datagram, 0, datagram.limit());
         world.note("sends to", health.director);
         world.audit.onSent(message);
-        if (world.setup.tcpCheck() && message.sends > 1) {
-            // A replay that has begun again keeps only its last datagrams.
-            world.audit.allowCountedLosses();
-        }
+        // A replay that has begun again, or ends, keeps only its last datagrams.
+        boolean lacksCopy = world.setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES
+                || message.rewound
+                || world.setup.tcpCheck() && message.sends > 1;
+        world.excuses.onSent(message, health.director, true, lacksCopy);
+        message.neededUntilMillis = world.time.millis() + health.datagramDoubtMillis() * 4L / 3;
         message.settled = !world.setup.hasSpool();
         health.doubt(message, true, receiving);
         health.director.onDatagram(message);
@@ -197,6 +206,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         var health = process.routes.all.get(directorPort - 1);
         world.note("ICMP from", health.director);
         health.onFailureShown(true);
+        world.excuses.onFailureShown(health.director);
         usedSocket = true;
     }
 
@@ -213,7 +223,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
 
     @Override
     public UpstreamCallbacks upstream(DirectorSelector directors) {
-        return new SimulatedUpstream(process, syslog(), directors);
+        return new SimulatedUpstream(process, syslog(), directors, loop);
     }
 
     @Override

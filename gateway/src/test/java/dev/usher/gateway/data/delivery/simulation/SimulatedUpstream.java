@@ -42,10 +42,6 @@ record SimulatedUpstream(
         }
     };
 
-    SimulatedUpstream(SimulatedProcess process, SyslogSettings settings, DirectorSelector directors) {
-        this(process, settings, directors, process.eventLoop);
-    }
-
     @Override
     public long nowNanos() {
         return process.world.time.nanos();
@@ -98,7 +94,7 @@ record SimulatedUpstream(
 
     @Override
     public LogExporter exporter() {
-        return new SimulatedExporter(process);
+        return process.world.exporters.apply(process);
     }
 
     @Override
@@ -108,7 +104,7 @@ record SimulatedUpstream(
 
     @Override
     public double memoryFill() {
-        return process.memoryFill;
+        return isMemoryShort() ? 1 : process.memoryFill;
     }
 
     @Override
@@ -129,7 +125,11 @@ record SimulatedUpstream(
     @Override
     public void onMessagesSuspect(EndpointHealth endpoint, @Nullable IpAddress source, boolean countsOctets) {
         process.world.note("suspect at", endpoint);
-        process.world.audit.allowCountedLosses();
+        process.world.audit.allowCountedLoss(
+                each -> each.failed
+                        && each.sends > 1
+                        && (source == null || source.equals(SimulatedWorld.addressOf(each.device))),
+                "keeps breaking connections");
     }
 
     @Override
@@ -146,12 +146,13 @@ record SimulatedUpstream(
 
     @Override
     public boolean isMemoryExhausted() {
-        return process.bufferedBytes > process.bufferedBytesMax;
+        return process.bufferedBytes > process.bufferedBytesMax
+                || process.world.memory == SimulatedWorld.Memory.EXHAUSTED;
     }
 
     @Override
     public boolean isMemoryShort() {
-        return false;
+        return process.world.memory != SimulatedWorld.Memory.PLENTIFUL;
     }
 
     @Override

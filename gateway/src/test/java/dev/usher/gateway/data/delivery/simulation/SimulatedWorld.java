@@ -1,10 +1,11 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.otlp.LogExporter;
 import dev.usher.gateway.data.delivery.spool.SimulatedDisk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -22,6 +23,9 @@ final class SimulatedWorld {
     final SimulatedSetup setup;
     final SimulatedTime time = new SimulatedTime();
     final MessageAudit audit;
+    final Excuses excuses;
+    final ExportAudit exportAudit;
+    final SimulatedStore store = new SimulatedStore(this);
     final SimulatedDisk disk;
 
     /// Those of the main cluster, and last the one of the standby cluster.
@@ -37,8 +41,15 @@ final class SimulatedWorld {
     /// How long a task, such as the result of a read of the spool, waits for the event loop.
     Duration taskDelay = Duration.ofNanos(1000);
 
+    /// For each event loop of a new process, how long its tasks wait.
+    List<Duration> loopDelays = List.of(Duration.ZERO);
+
+    Memory memory = Memory.PLENTIFUL;
     int handshakeMillis = 1;
     int statusOfInvalid = 400;
+
+    /// A replay by OTLP has a window of eight such rounds.
+    int exportRoundBytes = SimulatedSetup.WINDOW_BYTES;
 
     boolean devicesDisconnect = true;
     boolean devicesAreThrottled;
@@ -47,9 +58,18 @@ final class SimulatedWorld {
     int connectionsMax = Integer.MAX_VALUE;
 
     boolean socketsBlock = true;
+    boolean sourcesMix = true;
+    Function<SimulatedProcess, LogExporter> exporters = SimulatedExporter::new;
     Routing routing = Routing.ALL_TO_MAIN;
 
     private final @Nullable Consumer<String> trace;
+
+    /// What the gateway's other listeners leave of its memory.
+    enum Memory {
+        PLENTIFUL,
+        SHORT,
+        EXHAUSTED
+    }
 
     enum Routing {
         ALL_TO_MAIN,
@@ -62,7 +82,9 @@ final class SimulatedWorld {
         this.random = new SplittableRandom(seed);
         this.setup = setups.apply(random);
         this.transport = setup.transport();
-        this.audit = new MessageAudit(setup, this::note);
+        this.audit = new MessageAudit(setup, time, this::note);
+        this.excuses = new Excuses(this);
+        this.exportAudit = new ExportAudit(this);
         this.disk = new SimulatedDisk(random, time);
         for (int i = 0; i <= setup.directors(); i++) {
             directors.add(new SimulatedCollector(i, this));
@@ -80,20 +102,24 @@ final class SimulatedWorld {
         return IpAddress.v4(0x0a00_0001 + device);
     }
 
-    /// The messages that a new process would find on the disk.
+    /// The messages that a new process would find on the disk. Also tells the audits which are aside, or there twice.
     Set<MessageAudit.Message> stored() {
-        var found = new HashSet<MessageAudit.Message>();
+        var found = new LinkedHashMap<MessageAudit.Message, Integer>();
         if (setup.hasSpool()) {
-            disk.forEachStored(batch -> batch.forEachMessage((start, length) -> {
+            disk.forEachStoredByQueue((queue, batch) -> batch.forEachMessage((start, length) -> {
                 var message = audit.parse(batch.payload(), start, length);
                 MessageAudit.require(
                         batch.origin().source().equals(addressOf(message.device)),
                         "spooled with another source",
                         message);
-                found.add(message);
+                audit.onFoundOnDisk(message, found.merge(message, 1, Integer::sum));
+                if (queue.contains("+aside") && !message.wasAside) {
+                    message.wasAside = true;
+                    exportAudit.onSetAside(message);
+                }
             }));
         }
-        return found;
+        return found.keySet();
     }
 
     /// New messages of these Devices take another path than those in the gateway's memory, but follow those on disk.

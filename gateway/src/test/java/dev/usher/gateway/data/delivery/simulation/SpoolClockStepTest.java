@@ -45,7 +45,6 @@ class SpoolClockStepTest {
     @ValueSource(ints = {-1, 1})
     void datagramsThatWereInDoubtDuringTheStepKeepThePace(int hours) {
         var world = world(Transport.UDP);
-        world.audit.allowResends();
         var gateway = start(world);
         send(gateway, 2, 20);
         world.time.wallClockError = () -> hours * HOUR;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +61,18 @@ public final class SimulatedDisk {
 
     /// Visits the unconfirmed batches that a new process would find now, and their templates. Changes nothing.
     public void forEachStored(Consumer<SpoolBatch> visitor) {
+        forEachStoredByQueue((_, batch) -> visitor.accept(batch));
+    }
+
+    /// The same, with the name of each batch's queue folder.
+    public void forEachStoredByQueue(BiConsumer<String, SpoolBatch> visitor) {
         try {
             for (var name : storage.segments(FOLDER.path())) {
                 var segment = Segment.open(name, storage, storage::read);
                 while (!segment.isConfirmed() && segment.hasUnread()) {
                     var part = segment.peek();
                     segment.advancePast(part);
-                    part.batches().forEach(visitor);
+                    part.batches().forEach(batch -> visitor.accept(name.queue(), batch));
                 }
             }
         } catch (IOException failure) {

@@ -147,7 +147,8 @@ class Http2SmugglingIT {
     @MethodSource("wrongLengths")
     void aBodyOfAnotherLengthThanAnnouncedIsNoRequest(List<String> lengthAndBody) throws IOException {
         try (var client = RawHttp2Connection.connect(gateway.port())) {
-            client.request(1, "POST", "/", false, "content-length: " + lengthAndBody.getFirst())
+            client.together()
+                    .request(1, "POST", "/", false, "content-length: " + lengthAndBody.getFirst())
                     .data(1, lengthAndBody.getLast(), true);
 
             assertThat(client.awaitFrame(Http2FrameTypes.RST_STREAM).errorCode())

@@ -107,7 +107,7 @@ public final class LogRequest extends OwnRequest {
         in.skipBytes(count - kept);
     }
 
-    /// No Device can cause these answers, so they count towards an ejection.
+    /// These answers mostly show a wrong set-up, so they count towards an ejection.
     @Override
     public @Nullable String failureOfDirector(@Nullable String usual) {
         return switch (outcome()) {
@@ -133,13 +133,14 @@ public final class LogRequest extends OwnRequest {
         handle.onEnded(result, failure != null && failure.isUnprocessed());
     }
 
-    /// A login page, or a store's console at a wrong path, answers 200 and takes nothing.
+    /// Stores confirm with 200 to 204. A login page, or a console at a wrong path, answers 200 and takes nothing.
     private ExchangeOutcome outcome() {
         var outcome = exchange().summary().outcome();
         boolean webPage = answerHead != null
                 && answerHead.valueOf("content-type").toLowerCase(Locale.ROOT).startsWith("text/html")
                 && answer.bytesBefore((byte) '<') >= 0;
-        return outcome == ExchangeOutcome.ACCEPTED && webPage ? ExchangeOutcome.REJECTED : outcome;
+        boolean confirms = !webPage && exchange().summary().status() <= 204;
+        return outcome == ExchangeOutcome.ACCEPTED && !confirms ? ExchangeOutcome.REJECTED : outcome;
     }
 
     private LogExporter.Answer read(HttpHead head, ExchangeOutcome outcome) {

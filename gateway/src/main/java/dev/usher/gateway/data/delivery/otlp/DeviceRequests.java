@@ -1,0 +1,180 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.net.IpAddress;
+/// Sends the batches of one Device alone, and takes one step of its [RefusalSearch]. *Confined to one event loop.*
+import dev.usher.gateway.data.director.ExportBackoff;
+import java.time.Duration;
+
+final class DeviceRequests extends RequestSequence {
+
+    static final Duration WAIT_MAX = Duration.ofMinutes(5);
+
+    /// Loki refuses for good what is an hour behind a message that it has, so a request spans much less.
+    static final long SPAN_NANOS_MAX = Duration.ofMinutes(20).toNanos();
+
+    private final ShareProgress share;
+    private final BacklogDevices devices;
+    private final IpAddress device;
+    private final Object key;
+    private final ExportPart part;
+    private final long firstStamp;
+
+    /// What follows `part` in this export.
+    private ExportPart later = new ExportPart();
+
+    DeviceRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
+        super(all, callbacks, target);
+        var first = all.items().getFirst();
+        this.part = all;
+        this.share = first.share();
+        this.devices = share.devices;
+        this.device = first.device(0);
+        this.key = devices.keyOf(device);
+        this.firstStamp = first.batch().stamp;
+    }
+
+    @Override
+    void begin() {
+        var search = devices.search(device);
+        int limit = history.backoff.onTry(key) ? 1 : Integer.MAX_VALUE;
+        if (search != null) {
+            search.onFirstMessage(firstStamp);
+            limit = Math.min(limit, search.nextMessages(history, callbacks.nowNanos()));
+        }
+        later = part.keep(devices.isLastTry() || devices.backlog.canSpool().getAsBoolean() ? Integer.MAX_VALUE : limit);
+        boolean whole = later.items().isEmpty() && !share.isCutShort;
+        var body = fit(part, rest -> {
+            rest.addAll(later);
+            later = rest;
+        });
+        send(part, body, () -> onAccepted(whole), this::onRefused);
+    }
+
+    private void onAccepted(boolean whole) {
+        history.backoff.forget(key);
+        devices.onMessagesLeft();
+        var search = devices.search(device);
+        if (search != null) {
+            search.onAccepted(history, part.messages(), callbacks.nowNanos());
+        }
+        if (whole) {
+            devices.onAccepted(device, callbacks.nowNanos());
+        }
+    }
+
+    private void onRefused(Sent sent, LogExporter.Answer answer) {
+        long nowNanos = callbacks.nowNanos();
+        if (answer.outcome() == ExchangeOutcome.TOO_LARGE && part.messages() > 1) {
+            history.onTooLarge(sent.bytes(), nowNanos);
+        }
+        devices.onRefused(device, nowNanos);
+        boolean hasMore = !later.items().isEmpty() || devices.hasMore();
+        var refusal = new RefusalSearch.Refusal(
+                history, answer, part.messages(), hasMore, history.backoff.refusedSince(key, nowNanos));
+        if (devices.backlog.canSpool().getAsBoolean()) {
+            delay(refusal);
+            return;
+        }
+        boolean isNew = !devices.isSuspect(device);
+        var search = devices.beginSearch(device, nowNanos);
+        search.onFirstMessage(firstStamp);
+        var step = search.onRefused(refusal, nowNanos);
+        // A search among what is aside is not worth its requests during an outage.
+        boolean futile = devices.isRetry() && !answer.throttles() && history.backoff.isPaused(nowNanos);
+        switch (futile || devices.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
+            case CONTINUE -> history.backoff.forget(key);
+            case WAIT -> delay(refusal);
+            case PROBE -> probe(search, refusal);
+            case CHECK_LAST -> checkLast(search, refusal);
+            case SET_ASIDE -> setAside(search, refusal);
+        }
+        if (isNew && answer.blamesDirector()) {
+            fail(answer.code());
+        }
+    }
+
+    private void delay(RefusalSearch.Refusal refusal) {
+        long nowNanos = callbacks.nowNanos();
+        var answer = refusal.answer();
+        long nanos = ExportBackoff.FIRST_NANOS;
+        if (refusal.messages() == 1 && answer.throttles()) {
+            nanos = history.backoff.growingDelay(key, nowNanos);
+        } else if (refusal.messages() > 1 && !answer.blamesDirector()) {
+            nanos /= 10;
+        }
+        history.backoff.delay(key, answer.waitNanos(nanos, WAIT_MAX), nowNanos);
+        if (!devices.isRetry()) {
+            history.backoff.onRefused(nowNanos);
+        }
+    }
+
+    private void probe(RefusalSearch search, RefusalSearch.Refusal refusal) {
+        delay(refusal);
+        if (later.items().isEmpty()) {
+            probeWithNewest(search, refusal);
+            return;
+        }
+        var probe = later.keep(search.nextProbe(later.messages()));
+        later = probe.keep(1);
+        send(probe, probe.body(callbacks.exporter()), () -> onProbeAccepted(search), (_, answer) -> {
+            if (!answer.throttles()) {
+                probeWithNewest(search, refusal);
+            }
+        });
+    }
+
+    /// A message that is still on disk goes as a copy, and again in its turn.
+    private void probeWithNewest(RefusalSearch search, RefusalSearch.Refusal refusal) {
+        if (!search.probesWithNewest(history, callbacks.nowNanos())) {
+            return;
+        }
+        var newest = devices.hasMore() && devices.replayed != null ? devices.replayed.newest() : null;
+        var export = newest == null || !newest.origin().source().equals(device) ? null : newest.export();
+        // A Director that is recovering could take it by chance.
+        boolean risky =
+                export != null && refusal.answer().blamesDirector() && export.stamp() - firstStamp > SPAN_NANOS_MAX;
+        var probe = export == null || risky ? later.keep(later.messages() - 1) : new ExportPart();
+        var body = probe.body(callbacks.exporter());
+        if (newest != null && export != null && !risky) {
+            body.add(newest, export.stamp());
+            share.queue.accounting.onWritten(endpoint.director(), 1, true);
+        }
+        if (body.size() > 0) {
+            send(probe, body, () -> onProbeAccepted(search), (_, _) -> {});
+        }
+    }
+
+    private void onProbeAccepted(RefusalSearch search) {
+        history.backoff.forget(key);
+        search.onProbeAccepted(callbacks.nowNanos());
+    }
+
+    private void checkLast(RefusalSearch search, RefusalSearch.Refusal refusal) {
+        var last = part.keep(refusal.messages() - 1);
+        send(last, last.body(callbacks.exporter()), search::narrow, (_, answer) -> {
+            part.addAll(last);
+            if (answer.code().equals(refusal.answer().code())) {
+                setAside(search, refusal);
+            } else {
+                search.narrow();
+                delay(new RefusalSearch.Refusal(history, answer, 1, true, refusal.sinceNanos()));
+            }
+        });
+    }
+
+    private void setAside(RefusalSearch search, RefusalSearch.Refusal refusal) {
+        var batches = part.items().stream().map(ExportPart.Item::batch).toList();
+        var answer = refusal.answer();
+        if (devices.replayed == null && !history.hasAcceptedSince(batches.getFirst().arrivalNanos)) {
+            // A drop is final, so it needs evidence from after the message came.
+            probe(search, refusal);
+        } else if (devices.trySetAside(device, batches, cause(answer.code(), answer), callbacks.nowNanos())) {
+            share.openBatches -= batches.size();
+            history.backoff.forget(key);
+            search.onSetAside(refusal, callbacks.nowNanos());
+        } else {
+            delay(refusal);
+        }
+    }
+}

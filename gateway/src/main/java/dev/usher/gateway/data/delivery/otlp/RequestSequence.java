@@ -1,0 +1,212 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+/// Sends some batches of a [LogExport], one request at a time, and counts what becomes of them. A subclass says what
+/// follows an answer. *Confined to one event loop.*
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.ExportHistory;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+abstract class RequestSequence {
+
+    final ExportCallbacks callbacks;
+    final EndpointHealth endpoint;
+    final ExportHistory history;
+    final Set<ShareProgress> shares = new LinkedHashSet<>();
+
+    /// The request of several event loops that the next or the current one is a part of; else null.
+    @Nullable
+    MergedRequest merged;
+
+    private final LogExporter.Target target;
+    private Runnable onEnded = () -> {};
+    private @Nullable Sent inFlight;
+    private Consumer<LogExporter.Answer> done = _ -> {};
+    private boolean timedOut;
+    private boolean ended;
+
+    /// @param onlyDevice null for several
+    record Sent(
+            ExportPart part,
+            LogExporter.Request request,
+            long nanos,
+            int bytes,
+            @Nullable IpAddress onlyDevice) {}
+
+    RequestSequence(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
+        this.callbacks = callbacks;
+        this.target = target;
+        this.endpoint = target.endpoint();
+        this.history = endpoint.exports;
+        all.items().forEach(item -> shares.add(item.share()));
+        shares.forEach(share -> share.sequences.add(this));
+    }
+
+    /// Sends the first request.
+    abstract void begin();
+
+    final void start(Runnable whenEnded) {
+        onEnded = whenEnded;
+        step(this::begin);
+    }
+
+    /// A step that sends nothing is the last.
+    private void step(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | OutOfMemoryError error) {
+            fail(callbacks.onInternalError(error).code());
+        }
+        if (inFlight == null) {
+            end();
+        }
+    }
+
+    /// Halves `part` until its Director takes its size.
+    ///
+    /// @param rest gets what is cut off, the last piece first
+    final LogRequestBody fit(ExportPart part, Consumer<ExportPart> rest) {
+        var body = part.body(callbacks.exporter());
+        while (!history.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
+            rest.accept(part.halve());
+            body = part.body(callbacks.exporter());
+        }
+        return body;
+    }
+
+    /// Neither action runs if the request does not reach the Director, or the gateway ends it.
+    final void send(
+            ExportPart part, LogRequestBody body, Runnable onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
+        if (timedOut) {
+            return;
+        }
+        var bytes = body.write(callbacks.allocator());
+        int size = bytes.readableBytes();
+        for (var item : part.items()) {
+            item.share().queue.countRepeat(item.batch(), endpoint.director());
+            item.share().wasSent = true;
+        }
+        done = answer -> step(() -> onAnswer(answer, onAccepted, onRefused));
+        var request = merged == null ? null : merged.add(callbacks, bytes, part.messages(), done);
+        if (request == null) {
+            merged = null;
+            request = callbacks.exporter().send(target, bytes, done);
+        }
+        inFlight = new Sent(part, request, callbacks.nowNanos(), size, merged == null ? body.onlySource() : null);
+        callbacks.addBufferedBytes(size);
+    }
+
+    private void onAnswer(
+            LogExporter.Answer answer, Runnable onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
+        var sent = takeInFlight();
+        if (answer.accepts()) {
+            history.onAccepted(sent.nanos, callbacks.nowNanos());
+            confirm(sent, answer);
+            merged = null;
+            onAccepted.run();
+            return;
+        }
+        for (var item : sent.request.wasSent() ? sent.part.items() : List.<ExportPart.Item>of()) {
+            if (answer.isInconclusive()) {
+                item.share().queue.onReached(item.batch(), endpoint.director());
+            } else {
+                item.share().queue.onRefused(item.batch());
+            }
+        }
+        var any = shares.iterator().next();
+        if (!any.devices.isRetry() && (merged == null || merged.tryReport())) {
+            any.queue.accounting.onExportRefused(cause(answer.code(), answer));
+        }
+        if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
+            onRefused.accept(sent, answer);
+        } else {
+            fail(answer.code());
+        }
+    }
+
+    /// A partial success does not say which records it has rejected.
+    private void confirm(Sent sent, LogExporter.Answer answer) {
+        long rejected = answer.rejectedRecords();
+        for (var item : sent.part.items()) {
+            var queue = item.share().queue;
+            int own = (int) Math.min(rejected, item.batch().messages);
+            rejected -= own;
+            queue.accounting.onRejected(cause(Trouble.RECORDS_REJECTED, answer), own, sent.onlyDevice, false);
+            queue.onAccepted(item.batch(), own, endpoint.director());
+            item.share().openBatches--;
+        }
+    }
+
+    /// Makes the backlogs leave the Director.
+    final void fail(String code) {
+        shares.forEach(share -> share.failure = "its export ended with " + code);
+    }
+
+    /// To be called before a backlog takes its batches back.
+    final void onLeaving(ShareProgress share) {
+        var sent = Objects.requireNonNull(inFlight);
+        shares.remove(share);
+        if (shares.isEmpty()) {
+            sent.request.cancel();
+        }
+        // A request that goes on for other backlogs may still be sent.
+        if (!shares.isEmpty() || sent.request.wasSent()) {
+            sent.part.items().stream()
+                    .filter(item -> item.share().equals(share))
+                    .forEach(item -> share.queue.onReached(item.batch(), endpoint.director()));
+        }
+        if (shares.isEmpty()) {
+            takeInFlight();
+            end();
+        }
+    }
+
+    /// Takes a request that has had no answer for too long as refused, since a message can be the cause. None follows.
+    final void onTimeout() {
+        var sent = Objects.requireNonNull(inFlight);
+        sent.request.cancel();
+        timedOut = true;
+        done.accept(new LogExporter.Answer(
+                ExchangeOutcome.UNANSWERED, RejectionCause.DIRECTOR_TIMEOUT.code(), -1, 0, null));
+    }
+
+    private void end() {
+        if (!ended) {
+            ended = true;
+            onEnded.run();
+            for (var share : shares) {
+                share.sequences.remove(this);
+                share.endIfIdle();
+            }
+        }
+    }
+
+    private Sent takeInFlight() {
+        var sent = Objects.requireNonNull(inFlight);
+        inFlight = null;
+        callbacks.addBufferedBytes(-sent.bytes);
+        return sent;
+    }
+
+    final TrafficCounter.Answered cause(String code, LogExporter.Answer answer) {
+        return new TrafficCounter.Answered(code, endpoint.director().name(), answer.quote());
+    }
+
+    final long stalledNanos() {
+        return inFlight == null ? 0 : callbacks.nowNanos() - inFlight.nanos;
+    }
+
+    final long unsentNanos() {
+        return inFlight != null && inFlight.request.isInProcess() ? stalledNanos() : 0;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.data.delivery.queue.MessageQueue;
+import dev.usher.gateway.data.delivery.queue.Transfer;
+import java.util.ArrayList;
+import java.util.List;
+/// How far the batches of one [ExportShare] have come. *Confined to one event loop.*
+import org.jspecify.annotations.Nullable;
+
+final class ShareProgress {
+
+    final BacklogDevices devices;
+    final MessageQueue queue;
+
+    /// Those that have some of its batches, and have not ended.
+    final List<RequestSequence> sequences = new ArrayList<>(1);
+
+    /// How many of its batches are still in their queue.
+    int openBatches;
+
+    boolean wasSent;
+
+    /// Whether the share has left out batches that its Device's search does not need yet.
+    boolean isCutShort;
+
+    /// Why the backlog should leave the Director; null if it need not.
+    @Nullable
+    String failure;
+
+    boolean left;
+    Transfer.State state = Transfer.State.UNDER_WAY;
+
+    private final Runnable onEnded;
+
+    ShareProgress(BacklogDevices devices, Runnable onEnded) {
+        this.devices = devices;
+        this.queue = devices.queue;
+        this.onEnded = onEnded;
+    }
+
+    /// Whether an export may still touch its batches.
+    boolean isOpen() {
+        return !left && state == Transfer.State.UNDER_WAY;
+    }
+
+    void endIfIdle() {
+        if (sequences.isEmpty() && isOpen()) {
+            var unfinished = failure == null ? Transfer.State.RETURNED : Transfer.State.FAILED;
+            state = openBatches == 0 ? Transfer.State.CONFIRMED : unfinished;
+            onEnded.run();
+        }
+    }
+}

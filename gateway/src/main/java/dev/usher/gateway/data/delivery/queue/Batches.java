@@ -1,0 +1,81 @@
+package dev.usher.gateway.data.delivery.queue;
+
+import java.util.ArrayDeque;
+/// Batches in order, and the memory that they take. *Confined to one event loop.*
+import java.util.List;
+import java.util.stream.Stream;
+
+public final class Batches {
+    final ArrayDeque<MessageBatch> list = new ArrayDeque<>(4);
+    long size;
+
+    /// With `resend: off`, the messages that were released and may still lie unread: at least those in the last
+    /// window of bytes, at most those in the last two.
+    long released;
+
+    long releasedInWindow;
+    long bytesInWindow;
+
+    public long bytes() {
+        return size;
+    }
+
+    void addLast(MessageBatch batch) {
+        list.addLast(batch);
+        size += batch.size();
+    }
+
+    MessageBatch removeFirst() {
+        size -= list.getFirst().size();
+        return list.removeFirst();
+    }
+
+    MessageBatch remove(MessageBatch batch) {
+        list.remove(batch);
+        size -= batch.size();
+        return batch;
+    }
+
+    void replace(MessageBatch batch, List<MessageBatch> pieces) {
+        var front = new Batches();
+        for (var next = removeFirst(); !next.equals(batch); next = removeFirst()) {
+            front.addLast(next);
+        }
+        pieces.forEach(front::addLast);
+        front.prependTo(this);
+    }
+
+    long messages() {
+        long messages = 0;
+        for (var batch : list) {
+            messages += batch.messages;
+        }
+        return messages;
+    }
+
+    public Stream<MessageBatch> stream() {
+        return list.stream();
+    }
+
+    boolean hasLastAttempt() {
+        return list.stream().anyMatch(MessageBatch::isLastAttempt);
+    }
+
+    /// The earlier of `nanos` and the arrival of each batch.
+    long earliestArrival(long nanos) {
+        long earliest = nanos;
+        for (var batch : list) {
+            earliest = batch.arrivalNanos - earliest < 0 ? batch.arrivalNanos : earliest;
+        }
+        return earliest;
+    }
+
+    /// Moves all batches to the beginning of `other`.
+    void prependTo(Batches other) {
+        while (!list.isEmpty()) {
+            other.list.addFirst(list.removeLast());
+        }
+        other.size += size;
+        size = 0;
+    }
+}

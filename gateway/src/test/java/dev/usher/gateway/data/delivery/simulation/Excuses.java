@@ -1,0 +1,173 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import dev.usher.gateway.data.delivery.simulation.MessageAudit.Message;
+import java.util.Collection;
+import java.util.Set;
+
+/// Works out which messages a fault lets the gateway send again, or count as lost. No excuse holds for any other
+/// message.
+final class Excuses {
+    /// For so long after a fault the gateway may still act on its signs.
+    private static final int DETECTION_MILLIS = 1100;
+
+    /// By then a spool has found that its disk works again.
+    private static final int REPAIR_MILLIS = 2200;
+
+    /// So many datagrams fit into a small queue, even if each needs a batch.
+    private static final int QUEUED_DATAGRAMS_MIN = 4;
+
+    /// A larger burst can overflow a small queue before the spool takes it.
+    private static final int BURST_MAX = 100;
+
+    private final SimulatedWorld world;
+    private final SimulatedSetup setup;
+    private final MessageAudit audit;
+    private long diskFailsUntilMillis = -1;
+
+    Excuses(SimulatedWorld world) {
+        this.world = world;
+        this.setup = world.setup;
+        this.audit = world.audit;
+    }
+
+    void onSent(Message message, SimulatedCollector director, boolean byUdp, boolean lacksCopy) {
+        message.lastDirector = director;
+        message.sentByUdp = byUdp;
+        message.lacksCopy = lacksCopy;
+        message.neededUntilMillis = Long.MAX_VALUE;
+        if (director.condition != SimulatedCollector.Condition.RUNNING
+                || world.time.millis() <= director.lastFaultMillis + DETECTION_MILLIS) {
+            onFailed(message);
+        }
+    }
+
+    /// Concerns what `director` has not confirmed.
+    void onFaultOf(SimulatedCollector director) {
+        director.lastFaultMillis = world.time.millis();
+        world.exportAudit.hadOtherFaults = true;
+        audit.messages().stream()
+                .filter(each -> director.equals(each.lastDirector) && isNeeded(each))
+                .forEach(this::onFailed);
+    }
+
+    void onFailed(Message message) {
+        message.failed = true;
+        if (message.lacksCopy) {
+            audit.allowCountedLoss(message, "in doubt without a copy");
+        }
+    }
+
+    void onCopyForgotten(Message message) {
+        message.lacksCopy = true;
+        if (message.failed) {
+            onFailed(message);
+        }
+    }
+
+    /// A replay by UDP begins again when one of its Directors has failed.
+    void onFailureShown(SimulatedCollector director) {
+        if (audit.messages().stream()
+                .anyMatch(each -> each.sentByUdp && each.failed && director.equals(each.lastDirector))) {
+            onRewind();
+        }
+    }
+
+    /// Concerns what is on disk. Of its datagrams in doubt, a replay that ends keeps only the last.
+    void onRewind() {
+        for (var each : world.stored()) {
+            // A move to another queue may be under way, which leaves both copies.
+            each.rewound |= each.sends > 0 || world.exportAudit.hadRefusals();
+            if (each.sentByUdp) {
+                onCopyForgotten(each);
+            }
+        }
+    }
+
+    /// With `resend: off`, a replay that begins again cannot wait for the receipts of its connections.
+    void onNewRoutes() {
+        onRewind();
+        if (setup.hasSpool() && !setup.resend()) {
+            audit.allowCountedLoss(
+                    each -> each.sends > 0 && !each.sentByUdp && isNeeded(each), "unconfirmed at a rewind");
+        }
+    }
+
+    /// The replay of a listener that ends still sends what it has read.
+    void onListenerEnds() {
+        world.stored().forEach(each -> each.rewound = true);
+        onRewind();
+    }
+
+    /// Concerns what is unconfirmed at the deadline of a stop.
+    void onDeadline(long stopMillis) {
+        audit.messages().stream()
+                .filter(each -> each.sends > 0 && isNeeded(each))
+                .forEach(this::onFailed);
+        if (!setup.hasSpool()) {
+            audit.allowCountedLoss(each -> each.receivedMillis <= stopMillis && isNeeded(each), "in memory at a stop");
+        }
+    }
+
+    /// A file that has lost its cursor and its end also counts messages that were replayed since the last sync.
+    void onPowerFailure(long syncedMillis, Set<Message> stored) {
+        audit.allowCountedLoss(
+                each -> setup.hasSpool()
+                        && (each.failed || each.rewound || each.neededUntilMillis >= syncedMillis)
+                        && !stored.contains(each),
+                "not synced");
+        stored.forEach(each -> each.mayBeRepeatedUncounted |= each.sends > 0 || each.copiesMax > 1);
+        onRewind();
+    }
+
+    void onDiskFails(long millis) {
+        diskFailsUntilMillis = Math.max(diskFailsUntilMillis, world.time.millis() + millis + REPAIR_MILLIS);
+    }
+
+    /// The gateway has dropped some of `datagrams` as it read them.
+    void onDroppedAtOnce(Collection<Message> datagrams) {
+        boolean small = setup.queueBytes() < SimulatedSetup.AMPLE_BYTES;
+        if (small
+                && audit.messages().stream().filter(this::isNeeded).count() > QUEUED_DATAGRAMS_MIN
+                && (setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES || diskFails() || datagrams.size() > BURST_MAX)) {
+            datagrams.stream()
+                    .filter(each -> each.sends == 0)
+                    .forEach(each -> audit.allowCountedLoss(each, "queue full"));
+        }
+    }
+
+    /// The gateway has just counted a loss. Excuses the messages that are beyond a limit at this moment.
+    void onLossCounted() {
+        world.exportAudit.onLossCounted();
+        if (diskFails()) {
+            var stored = world.stored();
+            audit.allowCountedLoss(each -> isNeeded(each) && !stored.contains(each), "in memory while the disk fails");
+        }
+        if (!setup.hasSpool() && setup.transport() != SimulatedSetup.Transport.TCP) {
+            excuseExpired(setup.copy() ? 0 : SimulatedSetup.QUEUE_MILLIS);
+        }
+    }
+
+    /// A batch expires with its first message, and so takes along those that joined it while it waited.
+    private void excuseExpired(long limitMillis) {
+        long batchEndMillis = -1;
+        for (var each : audit.messages()) {
+            if (each.sends > 0 && !each.failed) {
+                continue;
+            }
+            if (world.time.millis() - each.receivedMillis >= limitMillis) {
+                batchEndMillis = each.receivedMillis + limitMillis + SimulatedHealth.TICK_MILLIS;
+            }
+            if (each.receivedMillis <= batchEndMillis) {
+                audit.allowCountedLoss(each, "waited too long");
+            }
+        }
+    }
+
+    private boolean diskFails() {
+        return setup.hasSpool() && world.time.millis() <= diskFailsUntilMillis;
+    }
+
+    private boolean isNeeded(Message message) {
+        return message.failed || world.time.millis() <= message.neededUntilMillis;
+    }
+}
