@@ -115,6 +115,27 @@ tests:
               summary: "The spool of gone at a has messages that no listener replays."
               runbook_url: docs/operate/runbooks.md#usherspoolorphaned
 
+  - name: messages that are set aside alert for a while, and fill no spool
+    interval: 1m
+    input_series:
+      - {series: 'usher_spool_setting_aside{instance="a", listener="syslog"}', values: 0x4 stale 0x24}
+      - series: 'usher_spool_setting_aside{instance="a", listener="syslog", device="fw-1", director="loki", answer="403"}'
+        values: _x5 1 stale
+      - {series: 'usher_spool_used_bytes{instance="a", listener="syslog"}', values: 95x30}
+      - {series: 'usher_spool_aside_bytes{instance="a", listener="syslog"}', values: 90x30}
+      - {series: 'usher_spool_limit_bytes{instance="a", listener="syslog"}', values: 100x30}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: UsherMessagesSetAside, exp_alerts: []}
+      - eval_time: 6m
+        alertname: UsherMessagesSetAside
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, listener: syslog, device: fw-1, director: loki, answer: "403"}
+            exp_annotations:
+              summary: "loki answers 403 to messages of fw-1, which syslog at a sets aside."
+              runbook_url: docs/operate/runbooks.md#ushermessagessetaside
+      - {eval_time: 20m, alertname: UsherMessagesSetAside, exp_alerts: []}
+      - {eval_time: 20m, alertname: UsherSpoolFull, exp_alerts: []}
+
   - name: a loss before the first scrape of a gateway counts
     interval: 1m
     input_series:

@@ -72,6 +72,16 @@ groups:
             About {{ $value | printf "%.0f" }} messages of the listener {{ $labels.listener }} lost their end in 10 minutes.
           runbook_url: docs/operate/runbooks.md#ushermessagestruncated
 
+      - alert: UsherMessagesSetAside
+        expr: max_over_time(usher_spool_setting_aside[10m]) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.director }} answers {{ $labels.answer }} to messages of
+            {{ or $labels.device "an unregistered Device" }}, which {{ $labels.listener }} at {{ $labels.instance }}
+            sets aside.
+          runbook_url: docs/operate/runbooks.md#ushermessagessetaside
+
       - alert: UsherSpoolStale
         expr: usher_spool_oldest_message_age_seconds > 900 and usher_spool_orphaned == 0
         for: 1m
@@ -81,8 +91,9 @@ groups:
           summary: The spool of {{ $labels.listener }} at {{ $labels.instance }} has messages that are older than 15 minutes.
           runbook_url: docs/operate/runbooks.md#usherspoolstale
 
+      # What is aside gives way to waiting messages. Gateways up to 0.4.0 have no such metric.
       - alert: UsherSpoolFull
-        expr: usher_spool_used_bytes / (usher_spool_limit_bytes > 0) > 0.9
+        expr: (usher_spool_used_bytes - usher_spool_aside_bytes or usher_spool_used_bytes) / (usher_spool_limit_bytes > 0) > 0.9
         for: 1m
         keep_firing_for: 3m
         labels: {severity: critical}

@@ -125,6 +125,7 @@ metrics:
   usher_unclean_end_messages: About how many messages the process before this one had only in memory, if it ended uncleanly, and otherwise 0.
   usher_unclean_end_timestamp_seconds: When the process before this one was last alive, in seconds since the epoch, if it ended uncleanly, and otherwise 0.
 labels:
+  answer: The status with which a Director has refused messages, or a [cause code](causes.md).
   area: Whether a memory pool belongs to the `heap` or is `nonheap`.
   cause: Why a Director is down, in one word such as `timeout`, `ejected` or `sidecar_check`. It is empty in other conditions.
   certificate: The file of a certificate, or its place in the store, such as `cluster/NAME/authority`.

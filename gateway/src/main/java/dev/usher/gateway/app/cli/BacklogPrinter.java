@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class BacklogPrinter {
 
     private static final List<String> SIZE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+
+    private static final int SOURCES_MAX = 20;
 
     private BacklogPrinter() {}
 
@@ -30,6 +34,26 @@ final class BacklogPrinter {
                         age(spool.getString("oldest_arrival"), nowEpochMillis),
                         spool.getValue("folder"),
                         spool.getValue("fault")));
+    }
+
+    /// A table for each spool that has messages aside.
+    static String asideSources(JsonArray spools) {
+        return spools.stream()
+                .map(JsonObject.class::cast)
+                .filter(spool -> spool.getLong("aside") > 0)
+                .map(BacklogPrinter::asideOf)
+                .collect(Collectors.joining());
+    }
+
+    private static String asideOf(JsonObject spool) {
+        var sources = spool.getJsonArray("aside_sources");
+        var table = TextTable.format(
+                Arrays.<@Nullable Object>asList("SOURCE", "ASIDE", "OLDEST ARRIVAL"),
+                new JsonArray(sources.stream().limit(SOURCES_MAX).toList()),
+                source -> TextTable.values(source, "source", "messages", "oldest_arrival"));
+        int more = sources.size() - SOURCES_MAX;
+        return "\nSet aside at " + spool.getValue("listener") + ": " + TrafficUnit.MESSAGES.of(spool.getLong("aside"))
+                + "\n" + table + (more > 0 ? "and " + more + " more; -o json has all\n" : "");
     }
 
     static String ledger(JsonObject ledger) {
@@ -61,10 +85,15 @@ final class BacklogPrinter {
     static String spool(JsonObject spool) {
         var parts =
                 new ArrayList<>(List.of(spool.getString("state"), used(spool) + " in " + spool.getString("folder")));
-        if (spool.getLong("messages") > 0) {
+        long aside = spool.getLong("aside", 0L);
+        long backlog = spool.getLong("messages") - aside;
+        if (backlog > 0) {
             var seconds = spool.getLong("seconds_to_empty");
-            parts.add("backlog " + spool.getValue("messages") + " since " + spool.getValue("oldest_arrival"));
+            parts.add("backlog " + backlog + " since " + spool.getValue("oldest_arrival"));
             parts.add(seconds == null ? "not shrinking" : "empty in " + duration(seconds));
+        }
+        if (aside > 0) {
+            parts.add(aside + " set aside");
         }
         if (spool.getValue("fault") != null) {
             parts.add(spool.getString("fault"));

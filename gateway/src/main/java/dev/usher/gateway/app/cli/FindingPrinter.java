@@ -139,7 +139,9 @@ record FindingPrinter(boolean severalGateways, boolean whole) {
         if (finding.getValue("director") == null) {
             return " See: usher explain --refused --source " + sender;
         }
-        return finding.getString("unit").equals("messages") ? " The Device is " + sender + "." : "";
+        boolean ofDevice = finding.getString("unit").equals("messages")
+                || finding.getString("state").equals("holding");
+        return ofDevice ? " The Device is " + sender + "." : "";
     }
 
     static String names(List<?> names) {

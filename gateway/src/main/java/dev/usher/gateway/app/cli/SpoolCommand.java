@@ -1,8 +1,6 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.control.api.json.RecordEncoder;
-import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import io.vertx.core.json.JsonArray;
@@ -18,23 +16,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `usher spool …`: reads the spools of a gateway on this machine, whether or not it runs. It changes no spool.
+/// `usher spool …`: the spools of a gateway on this machine. They can be read whether or not it runs.
 @Command(
         name = "spool",
-        description = "Shows or exports the messages that a gateway on this machine keeps on disk.",
-        subcommands = {SpoolCommand.Status.class, SpoolCommand.Export.class})
+        description = "Shows, exports, retries or discards the messages that a gateway on this machine keeps on disk.",
+        subcommands = {
+            SpoolCommand.Status.class,
+            SpoolCommand.Export.class,
+            SpoolRequestCommand.Retry.class,
+            SpoolRequestCommand.Discard.class
+        })
 public final class SpoolCommand extends BaseCommand.Group {
 
-    @Command(name = "status", description = "Lists the spools with their backlog, also those whose listener is gone.")
+    @Command(
+            name = "status",
+            description =
+                    "Lists the spools with their backlog and what is set aside, also those whose listener is gone.")
     static final class Status extends OutputCommand {
 
         @Parameters(paramLabel = "FILE", description = "The gateway's configuration.")
@@ -44,33 +48,35 @@ public final class SpoolCommand extends BaseCommand.Group {
         public Integer call() throws IOException {
             var items = new JsonArray();
             try {
-                for (var spool : sizesByFolder(file).entrySet()) {
+                for (var spool : OneSpoolCommand.sizesByFolder(file).entrySet()) {
                     long size = spool.getValue();
-                    items.add(
-                            RecordEncoder.encode(SpoolBacklog.of(spool.getKey().status(size == 0), size, null)));
+                    var status = spool.getKey().status(size == 0);
+                    var sources = status.aside() == 0 || status.fault() != null
+                            ? List.<SpooledSource>of()
+                            : SpooledSource.findAll(spool.getKey(), true);
+                    items.add(RecordEncoder.encode(SpoolBacklog.of(status, size, null))
+                            .put(
+                                    "aside_sources",
+                                    new JsonArray(sources.stream()
+                                            .map(RecordEncoder::encode)
+                                            .toList())));
                 }
             } catch (AccessDeniedException denied) {
-                throw withAdvice(denied);
+                throw OneSpoolCommand.withAdvice(denied);
             }
             long now = context().ticker().epochMillis();
             return print(
                     JsonObject.of("items", items),
-                    _ -> items.isEmpty() ? "No listener has a spool.\n" : BacklogPrinter.table(items, now));
+                    _ -> items.isEmpty()
+                            ? "No listener has a spool.\n"
+                            : BacklogPrinter.table(items, now) + BacklogPrinter.asideSources(items));
         }
     }
 
     @Command(name = "export", description = "Writes the messages of a spool in their order. They stay in the spool.")
-    static final class Export extends BaseCommand {
-
-        @Parameters(index = "0", paramLabel = "FILE", description = "The gateway's configuration.")
-        private Path file = Path.of("");
-
-        @Parameters(
-                index = "1",
-                arity = "0..1",
-                paramLabel = "LISTENER",
-                description = "Its name, or the spool's folder; needed if there are several spools.")
-        private @Nullable String listener;
+    static final class Export extends OneSpoolCommand {
+        @Option(names = "--aside", description = "Only the messages that were refused and set aside.")
+        private boolean aside;
 
         @Option(
                 names = "--format",
@@ -100,38 +106,16 @@ public final class SpoolCommand extends BaseCommand.Group {
                 throw wrongUsage("--to: missing (expected: a file or a pipe, as messages may control a terminal)");
             }
             try {
-                return export(choose(sizesByFolder(file).keySet()));
+                return export(chosenSpool());
             } catch (AccessDeniedException denied) {
                 throw withAdvice(denied);
             }
         }
 
-        private SpoolFolder choose(Set<SpoolFolder> all) throws IOException {
-            if (all.isEmpty()) {
-                throw new IOException("FILE: " + file + " (expected: a gateway that has or had a spool)");
-            }
-            var typed = listener == null ? "" : TypedText.strip(listener);
-            var path = Path.of(typed).toAbsolutePath().normalize();
-            var found = all.stream()
-                    .filter(each ->
-                            typed.isEmpty() || typed.equals(each.listener().value()) || path.equals(each.path()))
-                    .toList();
-            if (found.size() == 1) {
-                return found.getFirst();
-            }
-            var choices = typed.isEmpty() || found.isEmpty()
-                    ? all.stream().map(each -> each.listener().value())
-                    : found.stream().map(each -> each.path().toString());
-            throw wrongUsage("LISTENER: %s (expected: one of %s)"
-                    .formatted(
-                            typed.isEmpty() ? "missing" : typed,
-                            choices.distinct().collect(Collectors.joining(", "))));
-        }
-
         private int export(SpoolFolder folder) throws IOException {
             SpoolExport.Counts counts;
             try (var out = new BufferedOutputStream(open())) {
-                counts = new SpoolExport(framing, out).write(folder);
+                counts = new SpoolExport(framing, out).write(folder, aside);
             }
             note("Messages exported: " + counts.messages());
             if (counts.changed() > 0) {
@@ -157,28 +141,5 @@ public final class SpoolCommand extends BaseCommand.Group {
                 throw new IOException("--to: " + to + " (expected: a new name in a writable folder)", failure);
             }
         }
-    }
-
-    /// A spool that no listener has gets the size 0, and is left out if nothing is in it.
-    private static Map<SpoolFolder, Long> sizesByFolder(Path file) throws IOException {
-        var configuration = GatewayConfiguration.load(file).value();
-        var dataDir = configuration.gateway().dataDir();
-        var sizes = new LinkedHashMap<SpoolFolder, Long>();
-        for (var listener : configuration.listeners()) {
-            var spool = listener.protocol().spool();
-            if (spool != null) {
-                sizes.put(SpoolFolder.of(dataDir, listener), spool.sizeBytes());
-            }
-        }
-        for (var folder : SpoolFolder.findAll(dataDir)) {
-            if (!sizes.containsKey(folder) && folder.status(true).bytes() > 0) {
-                sizes.put(folder, 0L);
-            }
-        }
-        return sizes;
-    }
-
-    private static IOException withAdvice(AccessDeniedException denied) {
-        return new IOException(denied.getFile() + ": permission denied (expected: run as the gateway's user)", denied);
     }
 }

@@ -34,9 +34,9 @@ final class SpoolExport {
         this.out = out;
     }
 
-    Counts write(SpoolFolder folder) throws IOException {
+    Counts write(SpoolFolder folder, boolean onlyAside) throws IOException {
         try {
-            long damaged = folder.forEachBatch(this::writeBatch);
+            long damaged = folder.forEachBatch(queue -> !onlyAside || queue.isAside(), this::writeBatch);
             return new Counts(messages, changed, damaged);
         } catch (UncheckedIOException failure) {
             throw new IOException("the export is incomplete: " + failure.getMessage(), failure);

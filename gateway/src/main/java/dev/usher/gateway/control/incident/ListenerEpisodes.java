@@ -47,7 +47,7 @@ final class ListenerEpisodes {
         var spool = listener.spool();
         long spooled = spoolGrowth.inLastStep(listener);
         boolean spooling =
-                spooled > 0 || spool != null && spool.messages() > 0 && open.containsKey(Incident.Kind.SPOOLING);
+                spooled > 0 || spool != null && spool.backlog() > 0 && open.containsKey(Incident.Kind.SPOOLING);
         var fallbacks = findings(Finding.State.ON_FALLBACK)
                 .filter(each -> listener.clusters().containsAll(each.subject().clusters()))
                 .toList();

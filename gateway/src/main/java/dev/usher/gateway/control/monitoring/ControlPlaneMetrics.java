@@ -4,9 +4,11 @@ import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.condition.InventoryConditions;
 import dev.usher.gateway.control.incident.Incident;
+import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.status.GaugeWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ public final class ControlPlaneMetrics {
         writeGateway(out);
         writeUncleanEnd(out);
         FindingGauges.write(api.localGateway().overview().findings(), out);
+        AsideGauges.write(api.localGateway().overview(), registeredDevices(), out);
         writeTokens(out);
         for (var sidecars : api.clusterStates().clusterSidecars()) {
             ClusterStateGauges.write(api.clusterStates().view(sidecars), out);
@@ -108,5 +111,11 @@ public final class ControlPlaneMetrics {
                     .add(copies.age(confirmed).toSeconds());
             DeviceGauges.write(confirmed.copy().devices(), api.devices(), out);
         }
+    }
+
+    private List<DeviceRow> registeredDevices() {
+        var stored = api.storeDependencies();
+        var confirmed = stored == null ? null : stored.copyCache().current();
+        return confirmed == null ? List.of() : confirmed.copy().devices();
     }
 }

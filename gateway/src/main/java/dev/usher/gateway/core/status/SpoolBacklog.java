@@ -17,7 +17,9 @@ public record SpoolBacklog(
         long sizeBytes,
         @Nullable Instant oldestArrival,
         @Nullable Long secondsToEmpty,
-        @Nullable String fault) {
+        @Nullable String fault,
+        long aside,
+        long asideBytes) {
 
     /// The first that applies.
     public enum State {
@@ -39,7 +41,19 @@ public record SpoolBacklog(
                 sizeBytes,
                 status.oldestArrival(),
                 secondsToEmpty,
-                status.fault());
+                status.fault(),
+                status.aside(),
+                status.asideBytes());
+    }
+
+    /// The messages that wait for a Director, and are not aside.
+    public long backlog() {
+        return messages - aside;
+    }
+
+    /// Whether it works, and holds at most messages that are aside.
+    public boolean isIdle() {
+        return state == State.EMPTY || state == State.HOLDING && backlog() == 0;
     }
 
     private static State state(SpoolStatus status, long sizeBytes) {
@@ -49,7 +63,8 @@ public record SpoolBacklog(
         if (status.orphaned()) {
             return State.ORPHANED;
         }
-        if (status.bytes() >= sizeBytes) {
+        boolean asideGivesWay = status.aside() > 0 && status.asideBytes() >= sizeBytes / SpoolStatus.ASIDE_KEPT_SHARE;
+        if (status.bytes() >= sizeBytes && !asideGivesWay) {
             return State.FULL;
         }
         return status.messages() > 0 ? State.HOLDING : State.EMPTY;

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// @param down its clusters that have neither a Director nor a fallback
 record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advice advice) {
     private static final String SPOOL_FAULTY = "spool_faulty";
+    private static final String SET_ASIDE = "set_aside";
 
     Stream<Finding> all() {
         var spool = listener.spool();
-        if (spool == null || spool.state() == SpoolBacklog.State.EMPTY) {
+        if (spool == null || spool.isIdle()) {
             return holding();
         }
         return spool.state() == SpoolBacklog.State.HOLDING
@@ -55,7 +56,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
 
     private Finding spooling(SpoolBacklog spool) {
         var seconds = secondsUntil(spool.sizeBytes(), Step::spoolBytes);
-        var messages = listener.unit().of(spool.messages());
+        var messages = listener.unit().of(spool.backlog());
         var flow = listener.presentFlow();
         var toEmpty = spool.secondsToEmpty();
         var trend = new BacklogTrend(listener.steps());
@@ -87,7 +88,10 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
     /// Whether the cause of a backlog is what its exports have met.
     static boolean blamesExports(Finding backlog) {
         var code = backlog.subject().code();
-        return code != null && !code.equals(SPOOL_FAULTY) && backlog.unit() == TrafficUnit.MESSAGES;
+        return code != null
+                && !code.equals(SPOOL_FAULTY)
+                && !code.startsWith(Trouble.ASIDE)
+                && backlog.unit() == TrafficUnit.MESSAGES;
     }
 
     private Finding withFailedExport(Finding backlog) {
@@ -95,13 +99,19 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
         if (trouble == null) {
             return backlog;
         }
-        var answers = new TroubleCourse(trouble, listener.steps()).inLast(ListenerFigures.STEPS);
-        var words = TroubleWords.ofExport(trouble);
+        var course = new TroubleCourse(trouble, listener.steps());
+        var answers = course.inLast(ListenerFigures.STEPS);
+        var device = course.refusedDevice();
+        var words = device == null ? TroubleWords.ofExport(trouble) : TroubleWords.ofOneDevice(trouble);
         return new Finding(
                 backlog.state(),
                 backlog.severity(),
                 new Finding.Subject(
-                        listener.name(), backlog.subject().clusters(), trouble.publicCode(), null, answers.director()),
+                        listener.name(),
+                        backlog.subject().clusters(),
+                        trouble.publicCode(),
+                        device == null ? null : device.toString(),
+                        answers.director()),
                 new Finding.Words(
                         words.cause(listener.name(), false),
                         backlog.words().effect(),
@@ -149,6 +159,20 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                 rate(),
                 TrafficUnit.MESSAGES,
                 0L);
+    }
+
+    /// The note that remains for as long as messages are aside.
+    static Stream<Finding> ofAside(ListenerFigures listener) {
+        var spool = listener.spool();
+        if (spool == null || spool.aside() == 0) {
+            return Stream.empty();
+        }
+        var words = new Finding.Words(
+                "the spool of " + listener.name() + " holds messages that were set aside",
+                "keeping " + TrafficUnit.MESSAGES.of(spool.aside()) + " to try again",
+                "usher spool status says whose they are; usher spool can also export, retry or discard them.");
+        var subject = new Finding.Subject(listener.name(), listener.clusters(), SET_ASIDE, null, null);
+        return Stream.of(Finding.note(Finding.State.SPOOLING, subject, words));
     }
 
     static Finding ofOrphan(SpoolBacklog spool) {

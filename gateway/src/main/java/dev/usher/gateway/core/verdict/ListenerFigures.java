@@ -40,7 +40,7 @@ public record ListenerFigures(
 
     /// @param held for each cluster for which messages have waited a while, how full their fullest queue is, up to 1
     /// @param waiting how many were in memory and not confirmed at the end of the step
-    /// @param spooled how many were in the spool then
+    /// @param spooled how many were in the spool then; like `spoolBytes`, without what is aside
     /// @param slowed some of the senders that their rate has held back
     /// @param firstRequests how many HTTP connections brought their first request
     public record Step(

@@ -79,6 +79,7 @@ public final class TrafficVerdict {
                         new TroubleFindings(listener, suspects, advice)
                                 .all(backlogs.stream().noneMatch(BacklogFindings::blamesExports)),
                         backlogs.stream(),
+                        BacklogFindings.ofAside(listener),
                         slowed(listener))
                 .flatMap(each -> each)
                 .toList();

@@ -54,6 +54,15 @@ public record Trouble(
     /// The status of a Director's response follows, as a number or by its name in gRPC.
     public static final String STATUS = "status_";
 
+    /// Messages are being set aside. The code of what their export has met follows.
+    public static final String ASIDE = "aside_";
+
+    /// Deleted from the spool by an operator.
+    public static final String DISCARDED = "discarded";
+
+    /// Set aside, and then deleted for their room without a last try.
+    public static final String EVICTED = "evicted";
+
     /// How often a trouble occurred.
     ///
     /// @param known the part that concerned senders which were served before, or have shown a token
@@ -105,6 +114,10 @@ public record Trouble(
     public static Trouble of(boolean lost, String code, TrafficUnit unit, @Nullable RoutedExchange routed) {
         return new Trouble(
                 lost, code, unit, routed == null ? null : routed.cluster().name());
+    }
+
+    boolean setsAside() {
+        return code.startsWith(ASIDE);
     }
 
     public Trouble whileShortOfMemory() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// In which steps of the last minute one trouble occurred, and to whom. *Immutable.*
 ///
@@ -62,6 +63,17 @@ record TroubleCourse(Trouble trouble, List<Step> steps) {
         return (hasData || !PROBE_CODES.contains(trouble.code()))
                 && sum.senders().keySet().stream()
                         .anyMatch(sender -> keepsTrying(sender, hasData ? RETURNS_MIN : PERSISTENT_STEPS));
+    }
+
+    /// The Device whose export it met last, if other messages were delivered since it began; else null.
+    @Nullable
+    IpAddress refusedDevice() {
+        var seen = stepsWith(Occurrences::all).summaryStatistics();
+        if (seen.getCount() == 0) {
+            return null;
+        }
+        var since = ListenerFigures.flowOf(steps.subList(seen.getMin() + 1, steps.size()));
+        return since.delivered().count() > 0 ? at(seen.getMax()).sender() : null;
     }
 
     /// In how many steps it met the address that it met in most.

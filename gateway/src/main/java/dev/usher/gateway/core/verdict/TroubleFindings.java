@@ -119,33 +119,49 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 ? now / ListenerFigures.secondsOf(present)
                 : total / ListenerFigures.secondsOf(listener.steps());
         var suspect = listener.lastSuspect().filter(_ -> trouble.code().equals(Trouble.POSSIBLY_LOST));
-        var words = suspect.map(each -> TroubleWords.of(each, advice))
-                .orElseGet(() -> listener.unit() == TrafficUnit.MESSAGES
-                        ? TroubleWords.ofExport(trouble)
-                        : TroubleWords.of(trouble));
+        var words = suspect.map(each -> TroubleWords.of(each, advice)).orElseGet(() -> words(trouble));
         var verbs = verbs(trouble);
         var effect = ended
                 ? "%s %s in the last minute"
                         .formatted(verbs.getLast(), trouble.unit().of(total))
                 : "%s %s a second (%s in the last minute)"
                         .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total));
-        var sender = minute.sender();
+        var sender = listener.repeats(trouble) ? course(trouble).refusedDevice() : minute.sender();
         var subject = new Finding.Subject(
                 listener.name(),
                 clusters(trouble),
                 trouble.publicCode(),
                 sender == null ? null : sender.toString(),
                 minute.director());
-        var unlessLost = listener.repeats(trouble) ? Finding.State.HOLDING : Finding.State.REFUSING;
         return new Finding(
-                trouble.lost() ? Finding.State.LOSING : unlessLost,
+                state(trouble),
                 severity(trouble, words.nature(), now, ended),
                 suspect.map(each -> each.namedIn(subject)).orElse(subject),
-                new Finding.Words(words.cause(listener.name(), ended), effect, nextStep(words, minute, ended)),
+                new Finding.Words(
+                        words.cause(listener.name(), ended),
+                        effect,
+                        nextStep(words, minute, ended && !trouble.setsAside())),
                 rate,
                 trouble.unit(),
                 null,
                 new Finding.Circumstances(ended, null, minute.quote()));
+    }
+
+    private TroubleWords words(Trouble trouble) {
+        if (listener.repeats(trouble) && course(trouble).refusedDevice() != null) {
+            return TroubleWords.ofOneDevice(trouble);
+        }
+        return listener.unit() == TrafficUnit.MESSAGES ? TroubleWords.ofExport(trouble) : TroubleWords.of(trouble);
+    }
+
+    private Finding.State state(Trouble trouble) {
+        if (trouble.lost()) {
+            return Finding.State.LOSING;
+        }
+        if (trouble.setsAside()) {
+            return Finding.State.SPOOLING;
+        }
+        return listener.repeats(trouble) ? Finding.State.HOLDING : Finding.State.REFUSING;
     }
 
     private String nextStep(TroubleWords words, Occurrences minute, boolean ended) {
@@ -158,6 +174,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     private List<String> verbs(Trouble trouble) {
         if (listener.repeats(trouble)) {
             return List.of("repeating", "repeated");
+        }
+        if (trouble.setsAside()) {
+            return List.of("setting aside", "set aside");
         }
         if (TroubleWords.isRedirect(trouble)) {
             return List.of("redirecting", "redirected");
@@ -185,7 +204,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     }
 
     private Finding.Severity severity(Trouble trouble, Nature nature, long presentCount, boolean ended) {
-        if (listener.repeats(trouble)) {
+        if (listener.repeats(trouble) || trouble.setsAside()) {
             return ended ? Finding.Severity.ACTIVE : Finding.Severity.WARNING;
         }
         var delivered = ListenerFigures.flowOf(listener.last(ListenerFigures.PRESENT_STEPS))

@@ -61,8 +61,25 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                 : words;
     }
 
+    /// For exports of one Device that fail while others are accepted.
+    static TroubleWords ofOneDevice(Trouble trouble) {
+        var words = of(trouble);
+        return new TroubleWords(
+                words.nature,
+                words.template,
+                "The messages are kept, and others are accepted."
+                        + " Check what the Device sends, and its limits at the Directors.");
+    }
+
     static TroubleWords of(Trouble trouble) {
         var code = trouble.code();
+        if (trouble.setsAside()) {
+            var answer = code.substring(Trouble.ASIDE.length()).replace(Trouble.STATUS, "");
+            return new TroubleWords(
+                    Nature.TEMPORARY,
+                    "Directors of %s {refuse|refused} some messages (" + answer + ")",
+                    "Read them with usher spool export --aside.");
+        }
         if (code.startsWith(Trouble.STATUS)) {
             return new TroubleWords(
                     trouble.lost() ? Nature.FINAL : Nature.UNAVAILABLE,
@@ -95,6 +112,15 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Remedy.BRING_BACK,
                         Remedy.SPOOL,
                         Remedy.SPOOL_ROOM);
+            case Trouble.DISCARDED ->
+                new TroubleWords(
+                        Nature.FINAL, "an operator {has discarded|discarded} messages from the spool of %s", "");
+            case Trouble.EVICTED ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "the spool of %s {needs|needed} the room of messages that were set aside",
+                        "Raise spool.size, or save the rest with usher spool export --aside.",
+                        Remedy.BRING_BACK);
             case Trouble.TRUNCATED ->
                 new TroubleWords(
                         Nature.PARTIAL,

@@ -82,9 +82,10 @@ public final class ListenerCounts {
     }
 
     /// @param occurrences those that are not counted otherwise
-    synchronized void blame(Trouble trouble, TrafficCounter.Answered cause, int occurrences) {
+    synchronized void blame(
+            Trouble trouble, TrafficCounter.Answered cause, long occurrences, @Nullable IpAddress sender) {
         if (original == null) {
-            tally.onImpaired(trouble, null, occurrences);
+            tally.onImpaired(trouble, sender, occurrences);
             tally.blame(trouble, cause.director(), cause.quote());
         }
     }

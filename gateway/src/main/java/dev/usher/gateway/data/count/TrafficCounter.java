@@ -118,17 +118,26 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         } else {
             onDropped(cause.code, messages, sender);
         }
-        listener.blame(loss(cause.code), cause, 0);
+        listener.blame(loss(cause.code), cause, 0, null);
     }
 
     /// Messages of `sender` stay refused while their Director accepts others, and are set aside for the first time.
     public void onSetAside(Answered cause, long messages, IpAddress sender) {
-        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 0);
+        listener.blame(
+                Trouble.of(false, Trouble.ASIDE + cause.code, TrafficUnit.MESSAGES, route.routed()),
+                cause,
+                messages,
+                sender);
     }
 
     /// The messages of an export will be sent again.
     public void onExportRefused(Answered cause) {
-        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1);
+        onExportRefused(cause, null);
+    }
+
+    /// @param sender the Device whose messages wait apart from the others; null for any other export
+    public void onExportRefused(Answered cause, @Nullable IpAddress sender) {
+        listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1, sender);
     }
 
     /// An export has had no answer for `nanos`.

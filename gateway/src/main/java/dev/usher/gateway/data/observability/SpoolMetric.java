@@ -18,6 +18,14 @@ record SpoolMetric(String name, boolean isCounter, String help, ToLongFunction<S
                         "usher_spool_messages",
                         "Messages on disk that no Director has confirmed.",
                         SpoolStatus::messages),
+                gauge(
+                        "usher_spool_aside_messages",
+                        "The part of a spool's messages that stays refused, and is set aside.",
+                        SpoolStatus::aside),
+                gauge(
+                        "usher_spool_aside_bytes",
+                        "The part of a spool's disk space that is taken by messages set aside.",
+                        SpoolStatus::asideBytes),
                 gauge("usher_spool_used_bytes", "Disk space that a spool takes.", SpoolStatus::bytes),
                 gauge(
                         "usher_spool_limit_bytes",
@@ -25,7 +33,7 @@ record SpoolMetric(String name, boolean isCounter, String help, ToLongFunction<S
                         SpoolStatus::sizeBytes),
                 gauge(
                         "usher_spool_oldest_message_age_seconds",
-                        "Time since the oldest message of a spool arrived; 0 if it has none.",
+                        "Time since the oldest message of a spool arrived, apart from those aside; 0 if it has none.",
                         spool -> ageSeconds(spool.oldestArrival(), nowEpochMillis)),
                 gauge(
                         "usher_spool_faulty",
@@ -36,11 +44,14 @@ record SpoolMetric(String name, boolean isCounter, String help, ToLongFunction<S
                         "1 for a spool that no listener replays, else 0.",
                         spool -> spool.orphaned() ? 1 : 0),
                 counter("usher_spool_written", "Messages written to a spool.", SpoolStatus::written),
-                counter("usher_spool_replayed", "Messages that left a spool for a Director.", SpoolStatus::replayed),
+                counter(
+                        "usher_spool_replayed",
+                        "Messages that left a spool for a Director, or were deleted from it.",
+                        SpoolStatus::replayed),
                 counter("usher_spool_damaged", "Messages lost in damaged files of a spool.", SpoolStatus::damaged),
                 counter(
                         "usher_spool_dropped",
-                        "Messages given up because a spool was full or faulty.",
+                        "Messages given up because a spool was full or faulty, or discarded from it.",
                         SpoolStatus::dropped));
     }
 

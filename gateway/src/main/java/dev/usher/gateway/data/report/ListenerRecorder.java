@@ -64,15 +64,14 @@ final class ListenerRecorder {
     ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool, boolean shortOfMemory) {
         histories.values().forEach(FlowHistory::followClock);
         long kernelDrops = meters.kernelDrops();
-        boolean empty =
-                meters.counts.isStepEmpty(kernelDrops) && (spool == null || spool.state() == SpoolBacklog.State.EMPTY);
+        boolean empty = meters.counts.isStepEmpty(kernelDrops) && (spool == null || spool.isIdle());
         if (empty && isIdle()) {
             append(steps, steps.getLast().lasting(millis / 1000.0), ListenerFigures.STEPS);
             append(present, present.getLast(), ListenerFigures.PRESENT_STEPS);
             idleSteps++;
         } else {
             var counted = meters.counts.endStep(kernelDrops);
-            var step = stepOf(counted, millis / 1000.0, spool == null ? 0 : spool.bytes());
+            var step = stepOf(counted, millis / 1000.0, spool);
             step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
             step = shortOfMemory ? step.withTroubles(Trouble::whileShortOfMemory) : step;
             record(step, counted.tally(), millis, epochMillis);
@@ -98,7 +97,7 @@ final class ListenerRecorder {
         }
     }
 
-    private ListenerFigures.Step stepOf(ListenerCounts.Step counted, double seconds, long spoolBytes) {
+    private ListenerFigures.Step stepOf(ListenerCounts.Step counted, double seconds, @Nullable SpoolBacklog spool) {
         var tally = counted.tally();
         var troubles = tally.troubles();
         boolean messages = unit == TrafficUnit.MESSAGES;
@@ -108,8 +107,8 @@ final class ListenerRecorder {
                 troubles,
                 Map.copyOf(tally.held),
                 messages ? counted.balance().waiting() : tally.waitingRequests(),
-                messages ? counted.balance().spooled() : 0,
-                spoolBytes,
+                messages ? Math.max(0, counted.balance().spooled() - (spool == null ? 0 : spool.aside())) : 0,
+                spool == null ? 0 : spool.bytes() - spool.asideBytes(),
                 tally.obstacle,
                 suspectOf(counted),
                 Set.copyOf(tally.slowed),

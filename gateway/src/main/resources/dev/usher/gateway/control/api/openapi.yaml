@@ -2641,7 +2641,7 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, records_rejected, not_split, abandoned or spool_faulty; for upkeep reload_rejected, issuer_unavailable, token_expiring or certificate_expiring"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted or spool_faulty; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep reload_rejected, issuer_unavailable, token_expiring or certificate_expiring"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
         ended: {type: boolean, description: "It happened in the last minute, and has stopped"}
@@ -2787,6 +2787,8 @@ components:
         oldest_arrival: {$ref: "#/components/schemas/OptionalTime"}
         seconds_to_empty: {type: [integer, "null"], description: By the last 15 s of replay; null unless the backlog shrinks}
         fault: {type: [string, "null"], description: Why its files cannot be written or read}
+        aside: {type: integer, description: "The part of messages that is set aside, which oldest_arrival and seconds_to_empty leave out; missing up to 0.4.0"}
+        aside_bytes: {type: integer, description: Their part of bytes}
     GatewayListener:
       type: object
       description: Counts are since the start of its gateway

@@ -3,7 +3,6 @@ package dev.usher.gateway.app.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.core.model.ListenerName;
@@ -13,6 +12,7 @@ import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
+import dev.usher.gateway.data.delivery.spool.SpoolRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,6 +26,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,9 +50,7 @@ class SpoolCommandIT {
                 listeners:
                   - {name: logs, protocol: udp, address: "127.0.0.1:0", spool: {}, target: {cluster: main, service: logs}}
                 """);
-        var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
-        var spool = new Spool(
-                gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, Ticker.system(), new Random(1));
+        var spool = openSpool();
         var address = IpAddress.of(InetAddress.getLoopbackAddress());
         var origin = new SpoolOrigin(address, 7, address, 514, "", "");
         var payload = ByteBuffer.wrap(new byte[] {0, 3, 'a', '\n', 'b', 0, 1, -1});
@@ -111,6 +110,70 @@ class SpoolCommandIT {
                 .contains("a new name", "LISTENER: missing", "LISTENER: log (expected: one of logs, gone)");
     }
 
+    @Test
+    void whatIsAsideIsListedAndExported() throws IOException {
+        assertThat(run(
+                        "export",
+                        "gone",
+                        "--aside",
+                        "--to",
+                        folder.resolve("before").toString()))
+                .isZero();
+        setAside();
+
+        assertThat(run("status")).as("%s", err).isZero();
+        assertThat(run(
+                        "export",
+                        "gone",
+                        "--aside",
+                        "--to",
+                        folder.resolve("after").toString()))
+                .isZero();
+
+        assertThat(out.toString())
+                .contains("Set aside at gone: 2 messages")
+                .containsPattern("127.0.0.1 +2 +1970-01-01T00:00:01Z");
+        assertThat(folder.resolve("before")).isEmptyFile();
+        assertThat(folder.resolve("after")).content().hasLineCount(2).isEqualTo(export("json", 0));
+    }
+
+    @Test
+    void aDiscardNeedsItsKindAnAddressAndAGateway() {
+        assertThat(run("discard", "gone", "-y")).isEqualTo(2);
+        assertThat(run("discard", "gone", "-y", "--aside", "--backlog")).isEqualTo(2);
+        assertThat(run("discard", "gone", "-y", "--backlog", "--source", "")).isEqualTo(2);
+        assertThat(run("discard", "gone", "-y", "--backlog")).isOne();
+        assertThat(err.toString()).contains("--backlog: missing", "an IP address", "No gateway uses");
+    }
+
+    @Test
+    void aRunningSpoolRetriesAndDiscardsOnlyWithConsent() throws IOException {
+        setAside();
+        var spool = openSpool();
+        try {
+            assertThat(run("discard", "gone", "--aside")).isOne();
+            assertThat(run("retry", "gone")).as("%s", err).isZero();
+            assertThat(run("discard", "gone", "--aside", "--source", "127.0.0.1", "--yes"))
+                    .isZero();
+
+            assertThat(err.toString()).contains("Discard 2 messages set aside at gone", "Nothing was discarded");
+            assertThat(out.toString()).contains("Retrying 2 messages", "counted as dropped: 2");
+            assertThat(SpoolRequest.findAll(spool.folder.path())).isEmpty();
+        } finally {
+            spool.close();
+        }
+    }
+
+    private Spool openSpool() {
+        var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
+        return new Spool(gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, Ticker.system(), new Random(1));
+    }
+
+    private void setAside() throws IOException {
+        var queue = folder.resolve("data/spool/gone.udp/default");
+        Files.move(queue, queue.resolveSibling("default+aside-1"));
+    }
+
     private String export(String format, int exitCode) throws IOException {
         var to = folder.resolve(format);
         assertThat(run("export", "gone", "--format", format, "--to", to.toString()))
@@ -123,8 +186,8 @@ class SpoolCommandIT {
         var context = new CommandEnvironment(
                 Terminal.piped("", new PrintWriter(out), new PrintWriter(err)),
                 Map.of(),
-                new FakeTicker(),
-                _ -> {},
+                Ticker.system(),
+                pollInterval -> LockSupport.parkNanos(pollInterval.toNanos()),
                 ZoneOffset.UTC,
                 new SecureRandom());
         var first = Stream.of("spool", verb, folder.resolve("gateway.yaml").toString());

@@ -121,6 +121,30 @@ class StatusPrinterTest {
     }
 
     @Test
+    void messagesThatAreSetAsideHaveTheirDeviceAndTheDirectorsWords() {
+        assertThat(statusOf(new SampleFigures().setsAside()))
+                .contains(
+                        "SPOOLING  Directors of syslog refuse some messages (403): setting aside",
+                        "a said: \"blocked\"",
+                        "The Device is 0.0.0.7.",
+                        "keeping 2 messages to try again");
+    }
+
+    @Test
+    void aThrottledDeviceIsNamedOnlyWhileOthersAreServed() {
+        var throttled = new Trouble(false, "status_429", TrafficUnit.REQUESTS, null);
+        var figures = new SampleFigures().refusesDevice(throttled, 40).refusesDevice(throttled, 0);
+
+        assertThat(statusOf(figures)).contains("path").doesNotContain("0.0.0.7");
+        assertThat(statusOf(figures.refusesDevice(throttled, 40)))
+                .contains("The Device is 0.0.0.7.")
+                .doesNotContain("path");
+        assertThat(statusOf(figures.spools(SpoolBacklog.State.HOLDING, 1000, 40)))
+                .contains("safe in the spool", "The Device is 0.0.0.7.")
+                .doesNotContain("path");
+    }
+
+    @Test
     void aSlowedSenderIsMarked() {
         var overview = new FixedOverview();
         overview.top = List.of(new SenderRate(
@@ -136,6 +160,12 @@ class StatusPrinterTest {
                 true));
 
         assertThat(status(overview)).contains("10.0.0.1 (50/s to syslog, slowed)");
+    }
+
+    private static String statusOf(SampleFigures figures) {
+        var overview = new FixedOverview();
+        overview.listeners = List.of(figures.build());
+        return status(overview, true);
     }
 
     private static Trouble lost(String code) {

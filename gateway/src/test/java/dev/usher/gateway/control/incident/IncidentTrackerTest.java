@@ -7,6 +7,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ClusterFigures;
+import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.TrafficUnit;
@@ -54,6 +55,27 @@ class IncidentTrackerTest {
                 .singleElement()
                 .extracting(Incident::kind, Incident::director, Incident::quote)
                 .containsExactly(Incident.Kind.SPOOLING, "a", "no such path");
+    }
+
+    @Test
+    void messagesSetAsideAreOneIncidentAndThenOnlyANote() {
+        process.steps(1, SampleFigures::setsAside);
+        assertThat(process.overview.findings().getFirst().severity()).isEqualTo(Finding.Severity.WARNING);
+
+        process.delivers(40);
+
+        assertThat(process.overview.findings())
+                .noneMatch(Finding::needsAttention)
+                .map(each -> each.subject().code())
+                .containsExactly(null, "set_aside");
+        assertThat(process.incidents())
+                .singleElement()
+                .extracting(Incident::kind, Incident::effect, Incident::quote, Incident::senders)
+                .containsExactly(
+                        Incident.Kind.REFUSAL,
+                        "set aside 2 messages",
+                        "blocked",
+                        List.of(new Incident.Sender("0.0.0.7", 2)));
     }
 
     @Test

@@ -28,7 +28,9 @@ import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.testkit.FixedOverview;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.TestCertificates;
 import java.nio.file.Path;
@@ -156,6 +158,20 @@ class ControlPlaneGaugesTest {
         assertThat(written)
                 .containsEntry("usher_tokens_silent cluster west", 0L)
                 .containsEntry("usher_token_last_used_seconds cluster west token t-1", NOW / 1000);
+    }
+
+    @Test
+    void messagesSetAsideHaveTheNameOfTheirDeviceAndNeverItsAddress() {
+        var overview = new FixedOverview();
+        overview.listeners = List.of(new SampleFigures().setsAside().build());
+
+        AsideGauges.write(overview, List.of(new DeviceRow("fw", "", "0.0.0.7", null, null, 1, 0)), out);
+        AsideGauges.write(overview, List.of(), out);
+
+        assertThat(written)
+                .containsOnly(
+                        Map.entry("usher_spool_setting_aside listener syslog device fw director a answer 403", 1L),
+                        Map.entry("usher_spool_setting_aside listener syslog device  director a answer 403", 1L));
     }
 
     @Test

@@ -94,7 +94,42 @@ public final class SampleFigures {
         steps.add(new ListenerFigures.Step(
                 2, flow(40, delivered, 0), Map.of(), Map.of(), 0, bytes / 100, bytes, null, null, Set.of(), 0));
         var fault = state == SpoolBacklog.State.FAULTY ? "read-only" : null;
-        spool = new SpoolBacklog(LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, fault);
+        spool = new SpoolBacklog(
+                LISTENER, "tcp", "/spool", state, bytes / 100, bytes, 1_000_000, null, null, fault, 0, 0);
+        return this;
+    }
+
+    /// Director `a` refuses two messages of 0.0.0.7, beside others that it accepts.
+    public SampleFigures setsAside() {
+        return refusesDevice(new Trouble(false, Trouble.ASIDE + "status_403", TrafficUnit.MESSAGES, null), 40)
+                .hasAside(2);
+    }
+
+    public SampleFigures refusesDevice(Trouble trouble, int delivered) {
+        var device = IpAddress.v4(7);
+        return fails(
+                trouble,
+                new Trouble.Occurrences(2, 2, device, new DirectorName("a"), Map.of(device, 2L), "blocked"),
+                delivered,
+                1);
+    }
+
+    /// The spool holds nothing else.
+    public SampleFigures hasAside(long messages) {
+        long bytes = 100 * messages;
+        spool = new SpoolBacklog(
+                LISTENER,
+                "tcp",
+                "/spool",
+                SpoolBacklog.State.HOLDING,
+                messages,
+                bytes,
+                1_000_000,
+                null,
+                null,
+                null,
+                messages,
+                bytes);
         return this;
     }
 

@@ -28,7 +28,9 @@ class SpoolMetricTest {
                 0,
                 0,
                 0,
-                null);
+                null,
+                0,
+                0);
 
         assertThat(SpoolMetric.all(nowEpochMillis))
                 .filteredOn(metric -> metric.name().endsWith("_age_seconds"))

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.SpoolStatus;
 import java.time.Duration;
 /// Says when the messages that a spool has set aside are tried again, and when they give way to waiting ones.
 /// *Thread-safe:* one monitor.
@@ -25,9 +27,6 @@ public final class AsideSchedule {
             Duration.ofHours(1),
             Duration.ofHours(1));
 
-    /// Less than this part of the spool is not worth dropping.
-    private static final int KEPT_SHARE = 256;
-
     /// A disk that has taken no write for this long counts as full.
     private static final long FAULT_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
@@ -41,8 +40,13 @@ public final class AsideSchedule {
     /// At most one for each target, or two levels would pass messages back and forth.
     private final Map<String, SpoolQueue> retried = new HashMap<>();
 
+
     /// Those of them that have had to give way since their retry began.
     private final Set<SpoolQueue> lastTries = new HashSet<>();
+
+    /// For the queues that are due only because an operator has asked for some Devices, those Devices.
+    private final Map<SpoolQueue, Set<IpAddress>> requested = new HashMap<>();
+
 
     private volatile @Nullable SpoolQueue givingWay;
     private volatile long writableNanos;
@@ -78,12 +82,30 @@ public final class AsideSchedule {
         boolean wasLastTry = lastTries.remove(queue);
         if (retried.remove(queue.id.target(), queue) && complete && !wasLastTry) {
             dueNanos.remove(queue);
+            requested.remove(queue);
         }
     }
 
     /// Makes all that is aside due.
     public synchronized void retryNow() {
+        requested.clear();
         dueNanos.replaceAll((_, _) -> ticker.nanos());
+    }
+
+    /// Makes the messages of one Device due.
+    public synchronized void retryNow(IpAddress source) {
+        for (var queue : dueNanos.keySet()) {
+            if (!isDue(queue) || requested.containsKey(queue)) {
+                requested.computeIfAbsent(queue, _ -> new HashSet<>()).add(source);
+            }
+        }
+        dueNanos.replaceAll((_, _) -> ticker.nanos());
+    }
+
+    /// Whether the replay of `queue` is to send the messages of `source`. It moves the others on unsent.
+    public synchronized boolean isRetried(SpoolQueue queue, IpAddress source) {
+        var sources = requested.get(queue);
+        return sources == null || sources.contains(source) || givesWay(queue);
     }
 
     /// Whether waiting messages need the room of some that are aside.
@@ -114,6 +136,7 @@ public final class AsideSchedule {
             writableNanos = ticker.nanos();
         }
         dueNanos.keySet().removeIf(queue -> queue.segments.all().isEmpty());
+        requested.keySet().retainAll(dueNanos.keySet());
         for (var queue : queues) {
             if (queue.id.isAside() && !queue.segments.all().isEmpty()) {
                 // What an earlier process has left may have waited long enough.
@@ -132,16 +155,15 @@ public final class AsideSchedule {
         long asideBytes = 0;
         long usedBytes = disk.occupiedBytes();
         for (var queue : dueNanos.keySet()) {
-            asideBytes += queue.segments.all().stream()
-                    .mapToLong(segment -> segment.bytes)
-                    .sum();
+asideBytes += queue.segments.bytes();
             // A retry that only moves messages on is about to free what it has moved.
             usedBytes -= retried.containsValue(queue) && !lastTries.contains(queue)
                     ? first(queue).confirmedBytes()
                     : 0;
+
         }
         boolean hasWaiting = queues.stream().anyMatch(queue -> !queue.id.isAside() && queue.undeliveredMessages() > 0);
-        return asideBytes >= disk.sizeBytes / KEPT_SHARE
+        return asideBytes >= disk.sizeBytes / SpoolStatus.ASIDE_KEPT_SHARE
                 && usedBytes >= disk.sizeBytes - (hasWaiting ? disk.segmentBytes() : 0);
     }
 

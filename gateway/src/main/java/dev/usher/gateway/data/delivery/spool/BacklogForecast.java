@@ -60,10 +60,10 @@ public final class BacklogForecast {
                 startNanos = sample.nanos;
             }
         }
-        if (start == null || now.orphaned() || now.messages() == 0 || now.messages() >= start.messages()) {
+        if (start == null || now.orphaned() || now.backlog() == 0 || now.backlog() >= start.backlog()) {
             return null;
         }
         double seconds = (ticker.nanos() - startNanos) / 1e9;
-        return (long) Math.ceil(seconds * now.messages() / (start.messages() - now.messages()));
+        return (long) Math.ceil(seconds * now.backlog() / (start.backlog() - now.backlog()));
     }
 }

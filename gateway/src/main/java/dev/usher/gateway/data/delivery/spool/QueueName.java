@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.gateway.core.net.IpAddress;
+import java.util.Comparator;
 import java.util.HexFormat;
 /// The name of a queue's folder. A target has its main queue, and side queues to which replays move messages.
 ///
@@ -13,6 +14,11 @@ public record QueueName(String target, @Nullable IpAddress device, int asideLeve
 
     /// The last two levels take turns, as a retry moves what stays refused to another queue.
     static final int LEVEL_MAX = 5;
+
+    /// Messages move out of the head of a queue, so a Device's earlier ones are aside, and then in its own queue.
+    static final Comparator<QueueName> OLDEST_FIRST = Comparator.comparing(QueueName::target)
+            .thenComparing(QueueName::asideLevel, Comparator.reverseOrder())
+            .thenComparing(QueueName::isMain);
 
     private static final Pattern SIDE =
             Pattern.compile("([^+]+)\\+(?:aside-([1-5])|device-([0-9a-f]{16})([0-9a-f]{16}))");

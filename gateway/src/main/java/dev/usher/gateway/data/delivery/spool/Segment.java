@@ -17,8 +17,8 @@ final class Segment {
     final SegmentName name;
     final ClockRun clockRun;
 
-    /// Whether another process wrote it.
-    final boolean adopted;
+    /// Whether another process wrote it, or a discard has made the places of its messages in the queue unknown.
+    boolean adopted;
 
     final long marker;
     int bytes;
@@ -62,6 +62,10 @@ final class Segment {
     interface Reader {
         /// Fewer bytes if the file ends before, and none if it is missing.
         ByteBuffer read(Path file, long offset, int length) throws IOException;
+    }
+
+    interface Visitor {
+        void visit(List<SpoolBatch> batches) throws IOException;
     }
 
     /// @param messages how many lie before `offset`
@@ -304,6 +308,20 @@ final class Segment {
         int total = messages >= 0 ? messages : passed + (recordEnd < in.limit() ? 1 : 0);
         var end = isLast ? new Position(bytes, total) : new Position(read.offset + start, passed);
         return new Part(batches, end, Math.max(0, end.messages - Math.max(read.messages, confirmed.messages) - intact));
+    }
+
+    /// Visits what is not confirmed, without taking it for sent, and rewinds.
+    void scan(Visitor visitor) throws IOException {
+        try {
+            rewind();
+            while (hasUnread()) {
+                var part = peek();
+                read = part.end;
+                visitor.visit(part.batches);
+            }
+        } finally {
+            rewind();
+        }
     }
 
     void advancePast(Part part) {

@@ -48,6 +48,14 @@ final class SegmentList {
         return segments.values();
     }
 
+    long bytes() {
+        return all().stream().mapToLong(segment -> segment.bytes).sum();
+    }
+
+    long heldMessages() {
+        return all().stream().mapToLong(Segment::unconfirmedMessages).sum() - leftMessages;
+    }
+
     /// To be called for the last segment first.
     void adopt(SegmentName name) throws IOException {
         if (segments.containsKey(name.file())) {
@@ -171,6 +179,20 @@ final class SegmentList {
             disk.reportLoss(messages, "they were set aside, and waiting messages need their room");
             saveOrDelete(segment);
         }
+    }
+
+    void discard(Segment segment) throws IOException {
+        int messages = segment.confirm(segment.end());
+        writer.countWritten(segment.unwritten == null ? 0 : messages);
+        disk.discarded += messages;
+        saveOrDelete(segment);
+    }
+
+    /// @param rest has taken over the file of `segment`, with the messages that are not discarded
+    void replace(Segment segment, Segment rest) {
+        disk.discarded += segment.confirm(segment.end()) - rest.messages;
+        disk.usedBytes.addAndGet(rest.bytes - segment.bytes);
+        segments.put(rest.name.file(), rest);
     }
 
     private void saveOrDelete(Segment segment) throws IOException {

@@ -54,9 +54,10 @@ public final class SideQueues {
         long messages = batches.stream().mapToLong(SpoolBatch::messages).sum();
         long bytes = batches.stream().mapToLong(SegmentFormat::recordBytes).sum();
         disk.copiedBytes.addAndGet(bytes);
-        disk.execute(() -> from.segments.onLeftEarly(messages, bytes));
         var target = queue(to.toString());
         batches.forEach(batch -> target.append(batch, List.of(), () -> {}));
+        // After the copy, so that a message which stays aside never counts as backlog.
+        disk.execute(() -> from.segments.onLeftEarly(messages, bytes));
         return ++moves;
     }
 

@@ -35,22 +35,37 @@ public final class Spool {
     private final Map<String, SpoolQueue> queues = new ConcurrentHashMap<>();
 
     private final SpoolSync sync;
+    private final SpoolRequests requests;
     private volatile @Nullable ForeignSpoolException refusal;
-    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, 0, Long.MAX_VALUE);
+    private volatile Counts counts = new Counts(0, 0, 0, 0, 0, 0, 0, new Content(Long.MAX_VALUE, 0, 0));
     private long foreignBytes;
+    private long foreignAsideBytes;
+    private boolean ownsAllSegments;
     /// The counts that the ledger knows.
     private Counts reported = counts;
     private @Nullable ListenerCounts ledger;
 
     private record Counts(
-            long adopted, long written, long replayed, long damaged, long abandoned, long evicted, long oldestMillis) {}
+            long adopted,
+            long written,
+            long replayed,
+            long damaged,
+            long abandoned,
+            long evicted,
+            long discarded,
+            Content content) {}
+
+    private record Content(long oldestMillis, long aside, long asideBytes) {}
 
     /// Blocks until it knows its backlog. A failure of the disk shows in its status.
     ///
     /// @param random must be unpredictable
     public Spool(SpoolFolder folder, SpoolOwner gateway, long sizeBytes, Ticker ticker, RandomGenerator random) {
         this(folder, environment(SpoolStorage.FILES, folder, gateway, ticker, random), sizeBytes);
-        startChecks();
+        disk.thread.every(PERIOD, () -> {
+            check();
+            pollRequests();
+        });
     }
 
     /// Checks and syncs only in [#refresh], until [#startChecks].
@@ -60,6 +75,7 @@ public final class Spool {
         this.sync = new SpoolSync(disk, queues.values());
         this.sideQueues = new SideQueues(disk, queues, sync);
         this.aside = new AsideSchedule(disk, queues.values(), environment.ticker());
+        this.requests = new SpoolRequests(disk, queues.values(), aside, environment.ticker());
         resize(sizeBytes);
         disk.run(() -> checkAnd(() -> {})).join();
     }
@@ -72,7 +88,20 @@ public final class Spool {
     }
 
     void startChecks() {
-        disk.thread.every(PERIOD, () -> disk.runNow(() -> checkAnd(sync::start)));
+        disk.thread.every(PERIOD, this::check);
+    }
+
+    private void pollRequests() {
+        requests.poll(ownsAllSegments);
+    }
+
+    /// Looks for requests of `usher spool` now, and waits until it has.
+    void takeRequests() {
+        disk.run(this::pollRequests).join();
+    }
+
+    private void check() {
+        disk.runNow(() -> checkAnd(sync::start));
     }
 
     /// Null unless it belongs to another gateway; then it neither writes nor replays.
@@ -102,6 +131,8 @@ public final class Spool {
     public SpoolStatus status(boolean orphaned) {
         var now = counts;
         long appended = appendedMessages();
+        long deleted = now.evicted + now.discarded;
+        long messages = now.adopted + now.written - now.replayed - now.damaged - deleted;
         return new SpoolStatus(
                 folder.listener(),
                 folder.protocol(),
@@ -109,15 +140,17 @@ public final class Spool {
                 orphaned,
                 disk.sizeBytes,
                 disk.usedBytes.get(),
-                now.adopted + now.written - now.replayed - now.damaged - now.evicted,
+                messages,
                 appended - now.written - now.abandoned,
-                now.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(now.oldestMillis),
+                now.content.oldestMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(now.content.oldestMillis),
                 now.adopted,
                 now.written,
-                now.replayed + now.evicted,
+                now.replayed + deleted,
                 now.damaged,
-                now.abandoned + now.evicted + disk.refused.get(),
-                disk.fault());
+                now.abandoned + deleted + disk.refused.get(),
+                disk.fault(),
+                Math.max(0, Math.min(messages, now.content.aside)),
+                now.content.asideBytes);
     }
 
     private long appendedMessages() {
@@ -238,6 +271,7 @@ public final class Spool {
     private void adopt(List<SegmentName> names) {
         queues().forEach(queue -> queue.segments.firstAwaited = null);
         long bytes = 0;
+        foreignAsideBytes = 0;
         IOException failure = null;
         for (var name : names.reversed()) {
             var segments = queue(name.queue()).segments;
@@ -250,8 +284,11 @@ public final class Spool {
             } catch (IOException unreadable) {
                 failure = unreadable;
             }
-            bytes += disk.storage.length(name.file());
+            long length = disk.storage.length(name.file());
+            bytes += length;
+            foreignAsideBytes += queue(name.queue()).id.isAside() ? length : 0;
         }
+        ownsAllSegments = names.stream().allMatch(disk.locks::owns);
         disk.otherFault = failure == null ? null : disk.report(failure);
         disk.usedBytes.addAndGet(bytes - foreignBytes);
         foreignBytes = bytes;
@@ -272,7 +309,14 @@ public final class Spool {
         sideQueues.publish();
         aside.publish();
         var now = new Counts(
-                disk.adopted, disk.written, disk.replayed, disk.damaged, disk.abandoned, disk.evicted, oldest);
+                disk.adopted,
+                disk.written,
+                disk.replayed,
+                disk.damaged,
+                disk.abandoned,
+                disk.evicted,
+                disk.discarded,
+                content(oldest));
         if (ledger != null) {
             ledger.onSpoolChanged(
                     now.adopted - reported.adopted,
@@ -280,9 +324,22 @@ public final class Spool {
                     now.replayed - reported.replayed,
                     now.damaged - reported.damaged,
                     now.abandoned - reported.abandoned);
-            ledger.onDeletedFromSpool(now.evicted - reported.evicted, Trouble.GIVEN_UP);
+            ledger.onDeletedFromSpool(now.evicted - reported.evicted, Trouble.EVICTED);
+            ledger.onDeletedFromSpool(now.discarded - reported.discarded, Trouble.DISCARDED);
             reported = now;
         }
         counts = now;
+    }
+
+    private Content content(long oldestMillis) {
+        long messages = 0;
+        long bytes = foreignAsideBytes;
+        for (var queue : queues()) {
+            if (queue.id.isAside()) {
+                messages += queue.heldMessages();
+                bytes += queue.segments.bytes();
+            }
+        }
+        return new Content(oldestMillis, messages, bytes);
     }
 }

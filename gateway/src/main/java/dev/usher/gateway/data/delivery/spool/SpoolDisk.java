@@ -73,6 +73,9 @@ final class SpoolDisk {
     /// Messages that were aside, and were deleted for their room without a last try.
     long evicted;
 
+    /// Messages that an operator has deleted.
+    long discarded;
+
     /// Messages that were appended, and could not be written before the end.
     long abandoned;
 

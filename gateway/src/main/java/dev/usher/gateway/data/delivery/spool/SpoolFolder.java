@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// The folder of one listener's spool. It can be read whether or not a gateway uses it: nothing is locked or changed.
+/// The folder of one listener's spool. It can be read whether or not a gateway uses it: nothing is changed.
 ///
 /// @param protocol `tcp` or `udp`
 public record SpoolFolder(Path path, ListenerName listener, String protocol) {
@@ -65,22 +67,28 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
     public SpoolStatus status(boolean orphaned) throws IOException {
         long bytes = 0;
         long messages = 0;
+        long aside = 0;
+        long asideBytes = 0;
         long oldest = Long.MAX_VALUE;
         String fault = null;
         for (var name : SpoolFiles.segments(path)) {
-            bytes += name.file().toFile().length();
+            boolean isAside = QueueName.parse(name.queue()).isAside();
+            long length = name.file().toFile().length();
+            bytes += length;
+            asideBytes += isAside ? length : 0;
             try {
                 var segment = Segment.open(name, SpoolStorage.FILES, SpoolFiles::read);
                 // A gateway may have replayed it meanwhile.
                 if (Files.exists(name.file())) {
                     messages += segment.unconfirmedMessages();
-                    oldest = Math.min(oldest, segment.oldestMillis);
+                    aside += isAside ? segment.unconfirmedMessages() : 0;
+                    oldest = isAside ? oldest : Math.min(oldest, segment.oldestMillis);
                 }
             } catch (IOException failure) {
                 fault = SpoolFiles.describe(failure);
             }
         }
-        var arrival = messages == 0 ? null : Instant.ofEpochMilli(oldest);
+        var arrival = messages == aside ? null : Instant.ofEpochMilli(oldest);
         return new SpoolStatus(
                 listener,
                 protocol,
@@ -96,16 +104,32 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
                 0,
                 0,
                 0,
-                fault);
+                fault,
+                aside,
+                asideBytes);
     }
 
-    /// Visits the batches that are not confirmed, queue by queue, in the order of their replay.
+    /// Whether a running gateway has it open. Only for other processes than that gateway.
+    public boolean isInUse() throws IOException {
+        return SpoolLocks.isInUse(path);
+    }
+
+    /// Visits the batches that are not confirmed, queue by queue, with the earlier ones of a Device first.
     ///
     /// @param visitor gets the name of the queue too
     /// @return how many messages are damaged
     public long forEachBatch(BiConsumer<String, SpoolBatch> visitor) throws IOException {
+        return forEachBatch(_ -> true, visitor);
+    }
+
+    /// The same for some of the queues.
+    public long forEachBatch(Predicate<QueueName> queues, BiConsumer<String, SpoolBatch> visitor) throws IOException {
+        var names = SpoolFiles.segments(path).stream()
+                .filter(name -> queues.test(QueueName.parse(name.queue())))
+                .sorted(Comparator.comparing(name -> QueueName.parse(name.queue()), QueueName.OLDEST_FIRST))
+                .toList();
         long damaged = 0;
-        for (var name : SpoolFiles.segments(path)) {
+        for (var name : names) {
             var segment = Segment.open(name, SpoolStorage.FILES, DamageSkippingReader::readAtOnce);
             while (segment.hasUnread()) {
                 var part = segment.peek();

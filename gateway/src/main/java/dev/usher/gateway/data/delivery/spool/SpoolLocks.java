@@ -2,6 +2,9 @@ package dev.usher.gateway.data.delivery.spool;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -53,6 +56,20 @@ final class SpoolLocks {
             file.checkOwner(!isFreeFrom(SOCKETS + 1));
             takeGeneration();
             file.recordOwner();
+        }
+    }
+
+    /// Whether a gateway has the spool open. Not for that gateway's process, which would lose its locks.
+    static boolean isInUse(Path folder) throws IOException {
+        // With the claim, a gateway that starts just now does not take this process for another gateway.
+        try (var channel = FileChannel.open(folder.resolve("lock"));
+                var claim = channel.tryLock(CLAIM, 1, true);
+                var generations = claim == null ? null : channel.tryLock(SOCKETS + 1, Integer.MAX_VALUE, true)) {
+            return generations == null;
+        } catch (OverlappingFileLockException _) {
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
         }
     }
 

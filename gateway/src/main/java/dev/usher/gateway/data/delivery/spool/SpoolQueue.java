@@ -347,6 +347,19 @@ public final class SpoolQueue {
                                 && !disk.unsyncedFolders.contains(each.name.folder()));
     }
 
+    /// Those that are neither confirmed nor moved on, written or not.
+    long heldMessages() {
+        return appended.get() - stored + segments.heldMessages();
+    }
+
+    /// @param source null for any
+    void forgetNewest(@Nullable IpAddress source) {
+        var last = newest;
+        if (last != null && (source == null || source.equals(last.origin().source()))) {
+            newest = null;
+        }
+    }
+
     void write() {
         List<Pending> taken;
         long bytes;

@@ -11,6 +11,7 @@ import { facts, muted, setting, status, table } from '../ui/elements.js';
  * @property {string} folder
  * @property {keyof typeof SEVERITIES} state
  * @property {number} messages
+ * @property {number} [aside] the part of `messages` that is set aside
  * @property {number} bytes
  * @property {number} size_bytes
  * @property {?string} oldest_arrival
@@ -21,14 +22,17 @@ import { facts, muted, setting, status, table } from '../ui/elements.js';
 /** The most urgent state comes first. */
 const SEVERITIES = { faulty: 'error', full: 'error', orphaned: 'warning', holding: 'active', empty: 'ok' };
 
+/** @param {Spool} spool */
+const backlogOf = ({ messages, aside = 0 }) => messages - aside;
+
 /** @type {import('../ui/elements.js').Columns<Spool & {age: ?number}>} */
 const COLUMNS = [
   ['Listener', ({ listener }) => listener],
   ['State', ({ state }) => status(SEVERITIES[state], words(state))],
-  ['Backlog', ({ messages }) => number(messages), 'number labelled'],
+  ['Backlog', (spool) => number(backlogOf(spool)), 'number labelled'],
   ['Disk', ({ bytes, size_bytes: limit }) => size(bytes) + (limit ? ` of ${size(limit)}` : ''), 'number labelled'],
   ['Oldest', ({ age }) => duration(age), 'number labelled'],
-  ['Time to empty', (spool) => (spool.messages ? (timeToEmpty([spool]) ?? 'Not shrinking') : '–'), 'number labelled'],
+  ['Time to empty', (spool) => (backlogOf(spool) ? (timeToEmpty([spool]) ?? 'Not shrinking') : '–'), 'number labelled'],
 ];
 
 /** @param {Ledger} ledger */
@@ -58,19 +62,22 @@ export function spoolSection(spools, reportedAt) {
   const problems = spools
     .filter(({ state }) => state === 'faulty' || state === 'orphaned')
     .map((spool) => html`<p>${muted(spoolCondition([spool])?.reason)}</p>`);
-  const content = html`${table('Backlogs', rows, COLUMNS)} ${problems}`;
+  const notes = spools
+    .filter(({ aside }) => aside)
+    .map(({ listener, aside = 0 }) => html`<p>${muted(`Set aside at ${listener}: ${count(aside, 'message')}.`)}</p>`);
+  const content = html`${table('Backlogs', rows, COLUMNS)} ${problems} ${notes}`;
   return setting('Spools', 'Messages on disk that no Director has confirmed.', content);
 }
 
 /**
- * The condition that its spools give a gateway; null if all are empty.
+ * The condition that its spools give a gateway; null if they hold at most what is aside.
  * @param {Spool[]} spools
  */
 export function spoolCondition(spools) {
   const [worst] = Object.keys(SEVERITIES).flatMap((state) => spools.filter((spool) => spool.state === state));
-  if (!worst || worst.state === 'empty') return null;
-  const backlog = count(sum(spools.map(({ messages }) => messages)), 'message');
-  const remaining = timeToEmpty(spools.filter(({ messages }) => messages));
+  if (!worst || worst.state === 'empty' || (worst.state === 'holding' && !spools.some(backlogOf))) return null;
+  const backlog = count(sum(spools.map(backlogOf)), 'message');
+  const remaining = timeToEmpty(spools.filter(backlogOf));
   const reason = {
     faulty: `The spool of ${worst.listener} cannot use its disk: ${worst.fault}`,
     full: `The spool of ${worst.listener} takes no more messages.`,

@@ -15,6 +15,7 @@ class BacklogForecastTest {
     private final FakeTicker time = new FakeTicker();
     private long written;
     private long replayed;
+    private long aside;
     private final BacklogForecast forecast = new BacklogForecast(this::statuses, time);
 
     @Test
@@ -30,6 +31,21 @@ class BacklogForecastTest {
         assertThat(after(1, 0, 0).state()).isEqualTo(SpoolBacklog.State.EMPTY);
         assertThat(after(1, 1999, 0).state()).isEqualTo(SpoolBacklog.State.HOLDING);
         assertThat(after(1, 1, 0).state()).isEqualTo(SpoolBacklog.State.FULL);
+    }
+
+    @Test
+    void whatIsAsideIsNeitherForecastNorFillsTheSpool() {
+        aside = 1000;
+
+        assertThat(after(1, 2000, 0).state()).isEqualTo(SpoolBacklog.State.HOLDING);
+        assertThat(after(2, 0, 100).secondsToEmpty()).isEqualTo(8);
+    }
+
+    @Test
+    void aFewMessagesAsideHideNoFullSpool() {
+        aside = 1;
+
+        assertThat(after(1, 2000, 0).state()).isEqualTo(SpoolBacklog.State.FULL);
     }
 
     private SpoolBacklog after(int seconds, int writeRate, int replayRate) {
@@ -59,6 +75,8 @@ class BacklogForecastTest {
                 replayed,
                 0,
                 0,
-                null));
+                null,
+                aside,
+                aside));
     }
 }

@@ -1,0 +1,29 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.data.delivery.spool.SpoolFolder;
+/// The messages that one Device has in a spool. *Immutable.*
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+public record SpooledSource(String source, long messages, Instant oldestArrival) {
+    /// Reads all that is aside, or else the whole backlog. The Device with the most messages comes first.
+    static List<SpooledSource> findAll(SpoolFolder folder, boolean aside) throws IOException {
+        var sources = new TreeMap<String, SpooledSource>();
+        folder.forEachBatch(queue -> queue.isAside() == aside, (_, batch) -> {
+            var part = new SpooledSource(
+                    batch.origin().source().toString(), batch.messages(), Instant.ofEpochMilli(batch.arrivalMillis()));
+            sources.merge(part.source, part, SpooledSource::plus);
+        });
+        return sources.values().stream()
+                .sorted(Comparator.comparingLong(SpooledSource::messages).reversed())
+                .toList();
+    }
+
+    private SpooledSource plus(SpooledSource other) {
+        var oldest = oldestArrival.isBefore(other.oldestArrival) ? oldestArrival : other.oldestArrival;
+        return new SpooledSource(source, messages + other.messages, oldest);
+    }
+}
