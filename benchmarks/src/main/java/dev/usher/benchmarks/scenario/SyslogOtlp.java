@@ -17,16 +17,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /// Runs the scenario `syslog-otlp`: what a gateway needs to send syslog on as OTLP logs. *Confined to one thread.*
 public final class SyslogOtlp {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final int POLLS_MAX = 24_000;
     private static final List<Row> ROWS = List.of(
-            new Row("4 connections, near Director", StreamLoad.CONNECTIONS, Duration.ZERO, "1g"),
-            new Row("1 connection, Director 20 ms away, 256 MiB", 1, Duration.ofMillis(20), "256m"));
+            new Row("4 connections, near Director", StreamLoad.CONNECTIONS, Duration.ZERO, "-XX:MaxRAM=1g"),
+            new Row("1 connection, Director 20 ms away, 256 MiB", 1, Duration.ofMillis(20), "-XX:MaxRAM=256m"),
+            Row.ofSlowStores("32 Devices, 4 Directors that answer after 0.5 s", false),
+            Row.ofSlowStores("The same with a spool", true));
 
-    private record Row(String name, int connections, Duration delay, String memory) {}
+    /// @param paced whether [PacedDevices] send to four Directors
+    private record Row(String name, int connections, Duration delay, String memory, boolean paced, boolean spool) {
+
+        Row(String name, int connections, Duration delay, String memory) {
+            this(name, connections, delay, memory, false, false);
+        }
+
+        static Row ofSlowStores(String name, boolean spool) {
+            return new Row(name, 1, Duration.ofMillis(500), "-Xmx256m", true, spool);
+        }
+    }
 
     private record Round(long messages, double seconds, double cpuSeconds, double residentMib) {
         JsonObject json() {
@@ -41,7 +54,7 @@ public final class SyslogOtlp {
 
     private SyslogOtlp(Row row, Vertx vertx) throws IOException {
         load = new StreamLoad(false, row.connections);
-        sink = new SpanSinks(vertx, 1, row.delay);
+        sink = new SpanSinks(vertx, row.paced ? 4 : 1, row.delay);
         port = HeldPorts.reserve(1).getFirst();
     }
 
@@ -77,6 +90,7 @@ public final class SyslogOtlp {
             A round ends when the Director has counted every message. CPU time is that of all threads.
             The distant Director delays its answers, so TCP's windows are those of loopback.
             Memory is set by `-XX:MaxRAM`, not by a cgroup, and is 1 GiB in the first row.
+                The last two rows have a heap of 256 MiB, and lines of 1 KB: 30,000 at once, and then 10,000 a second.
             Figures are medians of %d rounds of %d s, with their intervals, after a warm-up of %d s.
             """.formatted(length.rounds(), length.windowSeconds(), length.warmUpSeconds());
         var machine = Machine.detect(options.home(), DirectorProcess.machineCores());
@@ -95,26 +109,33 @@ public final class SyslogOtlp {
         var rounds = new ArrayList<Round>();
         try (var temporary = TemporaryDirectory.create("syslog-otlp");
                 var gateway = ChildProcess.start(
-                        temporary.folder(), Candidate.USHER, CoreAssignment.PROXY, command(row, options.home()))) {
+                        temporary.folder(),
+                        Candidate.USHER,
+                        CoreAssignment.PROXY,
+                        command(row, options.home(), temporary.folder()))) {
             awaitListener(gateway);
             while (rounds.size() < warmUps + length.rounds()) {
-                rounds.add(round(gateway, Duration.ofSeconds(length.windowSeconds())));
+                rounds.add(round(row, gateway, Duration.ofSeconds(length.windowSeconds())));
             }
         }
         return rounds.subList(warmUps, rounds.size());
     }
 
-    private List<String> command(Row row, Path home) throws IOException {
-        return List.of(
+    private List<String> command(Row row, Path home, Path folder) throws IOException {
+        var command = new ArrayList<>(List.of(
                 "env",
-                "JDK_JAVA_OPTIONS=-XX:MaxRAM=" + row.memory,
+                "JDK_JAVA_OPTIONS=" + row.memory,
                 home.resolve("gateway/bin/usher").toString(),
                 "gateway",
                 "--listen=127.0.0.1:" + port,
                 "--admin=" + HeldPorts.reserve(1).getFirst(),
                 "--protocol=syslog",
                 "--director-protocol=otlp_http",
-                "--to=127.0.0.1:" + sink.ports().getFirst());
+                "--to=" + sink.ports().stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(","))));
+        if (row.spool) {
+            command.add("--spool=" + folder.resolve("spool"));
+        }
+        return command;
     }
 
     private void awaitListener(ChildProcess gateway) throws IOException, InterruptedException {
@@ -130,10 +151,12 @@ public final class SyslogOtlp {
         throw new IllegalStateException("port " + port + ": closed (expected: a listener)");
     }
 
-    private Round round(ChildProcess gateway, Duration window) throws IOException, InterruptedException {
+    private Round round(Row row, ChildProcess gateway, Duration window) throws IOException, InterruptedException {
         var meter = CpuMeter.start(gateway.pid());
         var start = Ticker.system().nanos();
-        var sent = Math.round(load.send(port, window) / load.bytesPerMessage());
+        var sent = row.paced
+                ? PacedDevices.send(port, window)
+                : Math.round(load.send(port, window) / load.bytesPerMessage());
         var arrived = 0L;
         for (var poll = 0; poll < POLLS_MAX && arrived < sent; poll++) {
             gateway.requireRunning();

@@ -66,7 +66,8 @@ class ScenariosIT {
     void syslogOtlpDeliversEveryMessageInBothRows() throws IOException, InterruptedException {
         SyslogOtlp.run(options(SHORTEST));
 
-        assertThat(Files.readString(out.resolve("syslog-otlp.md"))).contains("near Director |", "256 MiB |");
+        assertThat(Files.readString(out.resolve("syslog-otlp.md")))
+                .contains("near Director |", "256 MiB |", "with a spool |");
     }
 
     @Test

@@ -131,10 +131,7 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
     }
 
     /// The messages of an export will be sent again.
-    public void onExportRefused(Answered cause) {
-        onExportRefused(cause, null);
-    }
-
+    ///
     /// @param sender the Device whose messages wait apart from the others; null for any other export
     public void onExportRefused(Answered cause, @Nullable IpAddress sender) {
         listener.blame(Trouble.of(false, cause.code, TrafficUnit.REQUESTS, route.routed()), cause, 1, sender);

@@ -48,8 +48,8 @@ public final class ExportHistory {
     }
 
     /// Notes that it has refused Devices whose last requests were accepted.
-    public void onSharedRefusal() {
-        failing = true;
+    public synchronized void onSharedRefusal(long sentNanos) {
+        failing = !hasAcceptedSince(sentNanos + 1);
     }
 
     /// Whether it has accepted a request within `time`, and no outage has shown since.

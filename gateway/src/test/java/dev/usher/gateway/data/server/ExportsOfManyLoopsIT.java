@@ -88,7 +88,7 @@ class ExportsOfManyLoopsIT {
         var sent = sendBehindFourRequests(texts -> texts.contains(LAST) && !failed.getAndSet(true) ? status : 200);
 
         assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
-        assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isEqualTo(status == 502 ? DEVICES - 4 : 0);
+        assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isEqualTo(DEVICES - 4);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class SyslogByOtlpIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {308, 400, 401, 429, 502})
+    @ValueSource(ints = {260, 308, 400, 401, 429, 502})
     void messagesWaitWhileTheStatusQuotesTheDirector(int status) throws IOException {
         store.status = _ -> status;
         try (var gateway = options(TCP + OTLP).start()) {
@@ -81,7 +82,7 @@ class SyslogByOtlpIT {
             awaitSettled(gateway, 3);
 
             assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
-            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED) > 0).isEqualTo(status == 502);
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isGreaterThanOrEqualTo(3);
         }
     }
 
@@ -101,15 +102,41 @@ class SyslogByOtlpIT {
 
     @Test
     void aBatchIsHalvedAndOnlyTheBadMessageIsGivenUp() throws IOException {
-        store.status = texts -> texts.size() > 20 ? 413 : texts.contains("<13>40") ? 400 : 200;
+        var offered = new AtomicLong();
+        store.status = texts -> {
+            offered.addAndGet(texts.size());
+            return texts.size() > 20 ? 413 : texts.contains("<13>40") ? 400 : 200;
+        };
         try (var gateway = options(TCP + OTLP).start()) {
             var sent = new ArrayList<>(send(gateway, 100));
             awaitSettled(gateway, 100);
 
             sent.remove(40);
             assertThat(store.texts()).isEqualTo(sent);
-            assertThat(Count.OF_MESSAGES).map(gateway::messages).containsExactly(100L, 99L, 0L, 0L, 1L, 0L);
+            assertThat(Count.OF_MESSAGES)
+                    .map(gateway::messages)
+                    .containsExactly(100L, 99L, offered.get() - 100, 0L, 1L, 0L);
             awaitQuote(gateway, "status_400", "not now");
+        }
+    }
+
+    @Test
+    void aLineThatAFirewallRefusesIsSetAsideAndStaysAfterARestart(@TempDir Path folder) throws IOException {
+        store.status = texts -> texts.contains("<13>40") ? 403 : 200;
+        try (var gateway = options(TCP + OTLP + ", spool: {}").dataDir(folder).start()) {
+            var sent = new ArrayList<>(send(gateway, 100));
+
+            awaitSettled(gateway, 99);
+            sent.remove(40);
+            assertThat(store.texts()).isEqualTo(sent);
+            awaitQuote(gateway, "aside_status_403", "not now");
+        }
+        try (var gateway = options(TCP + OTLP + ", spool: {}").dataDir(folder).start()) {
+            send(gateway, 3);
+
+            awaitSettled(gateway, 3);
+            assertThat(gateway.ledger().spooled()).isEqualTo(1);
+            assertThat(gateway.ledger().dropped()).isZero();
         }
     }
 

@@ -46,6 +46,7 @@ class ViewsAgreeIT {
             400,   , ,                          lost,       status_400,                false
             401,   , ,                          lost,       status_401,                false
             404,   , ,                          lost,       status_404,                false
+            260,   , ,                          lost,       status_260,                false
             408,   , ,                          lost,       status_408,                false
             429,   , ,                          refused,    status_429,                true
             500,   , ,                          lost,       status_500,                true

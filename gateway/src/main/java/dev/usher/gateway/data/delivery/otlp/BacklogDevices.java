@@ -31,8 +31,14 @@ final class BacklogDevices {
 
     private final AcceptedDevices accepted;
     private final SequencedMap<IpAddress, RefusalSearch> searches = new LinkedHashMap<>();
+
+    /// Another backlog of the same address may be accepted meanwhile, which says nothing of these messages.
+    private final SequencedMap<IpAddress, SharedRefusal> sharedRefusals = new LinkedHashMap<>();
+
     private @Nullable Long firstRefusalNanos;
     private long lastRefusalNanos;
+
+    private record SharedRefusal(EndpointHealth endpoint, long nanos) {}
 
     private record Key(ListenerCounts listener, IpAddress device, boolean retry) {}
 
@@ -64,6 +70,7 @@ final class BacklogDevices {
 
     boolean mayShare(IpAddress device, long nowNanos) {
         return !isSuspect(device)
+                && !sharedRefusals.containsKey(device)
                 && accepted.mayShare(device, nowNanos)
                 && (!tracksReplay()
                         || Objects.requireNonNull(replayed).acceptedDevices().contains(device));
@@ -99,12 +106,31 @@ final class BacklogDevices {
     /// Notes that a request with all the messages that `device` had in an export, and no others, was accepted.
     void onAccepted(IpAddress device, long nowNanos) {
         searches.remove(device);
+        sharedRefusals.remove(device);
         if (!isRetry()) {
             accepted.onAnswered(device, true, nowNanos);
         }
         if (tracksReplay()) {
             Objects.requireNonNull(replayed).acceptedDevices().add(device);
         }
+    }
+
+    void onRefusedWithOthers(IpAddress device, EndpointHealth endpoint, long sentNanos) {
+        // With a spool, a replay takes over.
+        if (!backlog.canSpool().getAsBoolean()) {
+            sharedRefusals.put(device, new SharedRefusal(endpoint, sentNanos + 1));
+        }
+        if (sharedRefusals.size() > SEARCHES_MAX) {
+            sharedRefusals.pollFirstEntry();
+        }
+    }
+
+    /// Since when `endpoint` has refused `device`, alone or with others.
+    long refusedSince(IpAddress device, EndpointHealth endpoint, long nowNanos) {
+        var shared = sharedRefusals.remove(device);
+        return shared != null && shared.endpoint.equals(endpoint)
+                ? shared.nanos
+                : endpoint.exports.backoff.refusedSince(keyOf(device), nowNanos);
     }
 
     void onRefused(IpAddress device, long nowNanos) {

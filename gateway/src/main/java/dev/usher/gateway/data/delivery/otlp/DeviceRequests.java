@@ -71,7 +71,7 @@ final class DeviceRequests extends RequestSequence {
         devices.onRefused(device, nowNanos);
         boolean hasMore = !later.items().isEmpty() || devices.hasMore();
         var refusal = new RefusalSearch.Refusal(
-                history, answer, part.messages(), hasMore, history.backoff.refusedSince(key, nowNanos));
+                history, answer, part.messages(), hasMore, devices.refusedSince(device, endpoint, nowNanos));
         if (devices.backlog.canSpool().getAsBoolean()) {
             delay(refusal);
             return;

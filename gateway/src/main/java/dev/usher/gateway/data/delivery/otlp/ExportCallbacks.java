@@ -6,7 +6,4 @@ import dev.usher.gateway.data.delivery.queue.QueueCallbacks;
 public interface ExportCallbacks extends QueueCallbacks {
 
     LogExporter exporter();
-
-    /// Those of the gateway.
-    ExportLanes exportLanes();
 }

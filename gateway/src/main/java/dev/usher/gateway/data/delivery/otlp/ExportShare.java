@@ -28,14 +28,19 @@ final class ExportShare implements Transfer {
     private final long begunNanos;
     private @Nullable LogExport export;
 
-    ExportShare(EndpointHealth endpoint, BacklogDevices devices, ExportCallbacks callbacks, Runnable wake) {
+    ExportShare(
+            EndpointHealth endpoint,
+            BacklogDevices devices,
+            ExportLanes lanes,
+            ExportCallbacks callbacks,
+            Runnable wake) {
         var accounting = devices.queue.accounting;
         this.progress = new ShareProgress(devices, this::wakeLater);
         this.callbacks = callbacks;
         this.eventLoop = callbacks.eventLoop();
         this.wake = wake;
         this.key = new ExportLanes.Key(endpoint, accounting.listener(), accounting.replays());
-        this.lanes = callbacks.exportLanes();
+        this.lanes = lanes;
         this.begunNanos = callbacks.nowNanos();
     }
 

@@ -22,7 +22,7 @@ final class MergedRequest {
     private int awaitedLoops;
     private int bytes;
     private volatile LogExporter.@Nullable Request request;
-    private boolean reported;
+    private @Nullable Object reporter;
 
     /// Whether it was answered or cancelled.
     private volatile boolean ended;
@@ -79,10 +79,9 @@ final class MergedRequest {
     }
 
     /// True for the first caller only, so that a refused request counts once.
-    synchronized boolean tryReport() {
-        boolean first = !reported;
-        reported = true;
-        return first;
+    synchronized boolean reports(Object caller) {
+        reporter = reporter == null ? caller : reporter;
+        return reporter.equals(caller);
     }
 
     private synchronized void remove(Part part) {

@@ -19,6 +19,7 @@ public final class OtlpTransfers implements Transfers {
     private static final long RETRY_NANOS = Duration.ofMillis(50).toNanos();
 
     private final OtlpTransport transport = new OtlpTransport();
+    private final ExportLanes lanes;
     private final ExportCallbacks callbacks;
     private final MessageQueue queue;
     private final BacklogDevices devices;
@@ -32,7 +33,8 @@ public final class OtlpTransfers implements Transfers {
     private long notBeforeNanos;
     private @Nullable EndpointHealth pausedAt;
 
-    public OtlpTransfers(BacklogContext backlog, ExportCallbacks callbacks) {
+    public OtlpTransfers(BacklogContext backlog, ExportLanes lanes, ExportCallbacks callbacks) {
+        this.lanes = lanes;
         this.callbacks = callbacks;
         this.queue = new MessageQueue(
                 callbacks,
@@ -40,9 +42,7 @@ public final class OtlpTransfers implements Transfers {
                 backlog.owner(),
                 callbacks.exporter().stamps());
         this.devices = new BacklogDevices(
-                backlog,
-                queue,
-                callbacks.exportLanes().devicesOf(backlog.accounting().listener()));
+                backlog, queue, lanes.devicesOf(backlog.accounting().listener()));
         this.device = backlog.owner().source();
         this.notBeforeNanos = callbacks.nowNanos();
     }
@@ -115,7 +115,7 @@ public final class OtlpTransfers implements Transfers {
     public Transfer begin(EndpointHealth target, Runnable wake, long nowNanos) {
         messages = 0;
         firstStamp = queue.next().stamp;
-        share = new ExportShare(target, devices, callbacks, wake);
+        share = new ExportShare(target, devices, lanes, callbacks, wake);
         return share;
     }
 

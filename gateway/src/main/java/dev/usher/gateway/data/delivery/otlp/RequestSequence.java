@@ -124,8 +124,9 @@ abstract class RequestSequence {
             }
         }
         var any = shares.iterator().next();
-        if (!any.devices.isRetry() && (merged == null || merged.tryReport())) {
-            any.queue.accounting.onExportRefused(cause(answer.code(), answer));
+        if (!any.devices.isRetry() && (merged == null || merged.reports(this))) {
+            any.queue.accounting.onExportRefused(
+                    cause(answer.code(), answer), target.suspect() ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
             onRefused.accept(sent, answer);

@@ -40,8 +40,10 @@ final class SharedRequests extends RequestSequence {
             begin();
             return;
         }
-        history.onSharedRefusal();
-        history.backoff.onRefused(nowNanos);
+        if (merged == null || merged.reports(this)) {
+            history.onSharedRefusal(sent.nanos());
+            history.backoff.onRefused(nowNanos);
+        }
         long waitNanos = answer.waitNanos(
                 answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,
                 sent.onlyDevice() == null ? WAIT_MAX : DeviceRequests.WAIT_MAX);
@@ -55,6 +57,7 @@ final class SharedRequests extends RequestSequence {
                             history.backoff.forget(devices.keyOf(device));
                         }
                         devices.onRefused(device, nowNanos);
+                        devices.onRefusedWithOthers(device, endpoint, sent.nanos());
                         history.backoff.delay(devices.keyOf(device), waitNanos, nowNanos);
                     });
         }

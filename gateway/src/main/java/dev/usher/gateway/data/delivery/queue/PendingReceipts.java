@@ -28,6 +28,13 @@ final class PendingReceipts {
             slot.release(false);
         }
 
+        void reportIfFailed(Transfers transfers) {
+            if (hasFailed()) {
+                slot.release(true);
+                transfers.onFailed(transfer, batches);
+            }
+        }
+
         boolean hasFailed() {
             return transfer.state() == Transfer.State.FAILED;
         }

@@ -391,12 +391,7 @@ public final class SyslogBacklog implements Backlog {
             endSending(false);
             avoid(first.endpoint(), first.transfer().failure().reason());
         }
-        for (var entry : failed) {
-            if (entry.hasFailed()) {
-                entry.slot().release(true);
-                transfers.onFailed(entry.transfer(), entry.batches());
-            }
-        }
+        failed.forEach(entry -> entry.reportIfFailed(transfers));
         PendingReceipts.resend(failed, queue);
     }
 

@@ -71,7 +71,7 @@ final class MessageMoves implements ReplayedQueue {
         boolean due = isBehind(device)
                 ? full || finishing || backlog.hasWaiting() && backlog.ageNanos() >= BEHIND_NANOS_MAX
                 : backlog.transfers.refusedNanos() >= (finishing ? 0 : REFUSED_NANOS_MAX)
-                        || finishing && queue.id.isAside();
+                        || queue.id.isAside() && (finishing || !reader.spool.aside.isRetried(queue, device));
         return due && !lacksRoom() && sideQueues.canMove(queue, targetOf(device));
     }
 

@@ -9,7 +9,6 @@ import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.BacklogOwner;
-import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
@@ -51,7 +50,7 @@ public final class SyslogReplay extends Replay {
     private final SyslogSettings settings;
     private final SyslogTransport transport;
     private final boolean mayShareConnections;
-    private final Framing framing;
+    private final ReplayFraming framing;
     private final MessageMoves moves;
     private final ReplayBalance balance = new ReplayBalance();
     private final Map<Source, Line> lines = new LinkedHashMap<>();
@@ -85,15 +84,6 @@ public final class SyslogReplay extends Replay {
         long roundBytes();
     }
 
-    /// How messages are written for Directors.
-    public interface Framing {
-        /// @param followingBytes about how much more `queue` is going to get
-        void write(SpoolBatch batch, MessageQueue queue, int followingBytes);
-
-        /// Whether a Director could misread `batch`, and with it the messages that follow on the connection.
-        boolean mayLookCounted(SpoolBatch batch);
-    }
-
     /// @param dealtTo null without `spread`
     private record Source(
             DirectorSelector directors,
@@ -121,7 +111,7 @@ public final class SyslogReplay extends Replay {
         }
     }
 
-    public SyslogReplay(SpoolReader reader, ListenerProtocol listener, Framing framing, Environment environment) {
+    public SyslogReplay(SpoolReader reader, ListenerProtocol listener, ReplayFraming framing, Environment environment) {
         super(reader, environment.ticker());
         this.environment = environment;
         this.settings = Objects.requireNonNull(listener.syslog());

@@ -40,13 +40,11 @@ public final class AsideSchedule {
     /// At most one for each target, or two levels would pass messages back and forth.
     private final Map<String, SpoolQueue> retried = new HashMap<>();
 
-
     /// Those of them that have had to give way since their retry began.
     private final Set<SpoolQueue> lastTries = new HashSet<>();
 
     /// For the queues that are due only because an operator has asked for some Devices, those Devices.
     private final Map<SpoolQueue, Set<IpAddress>> requested = new HashMap<>();
-
 
     private volatile @Nullable SpoolQueue givingWay;
     private volatile long writableNanos;
@@ -105,7 +103,7 @@ public final class AsideSchedule {
     /// Whether the replay of `queue` is to send the messages of `source`. It moves the others on unsent.
     public synchronized boolean isRetried(SpoolQueue queue, IpAddress source) {
         var sources = requested.get(queue);
-        return sources == null || sources.contains(source) || givesWay(queue);
+        return sources == null || sources.contains(source) || isLastTry(queue);
     }
 
     /// Whether waiting messages need the room of some that are aside.
@@ -155,12 +153,11 @@ public final class AsideSchedule {
         long asideBytes = 0;
         long usedBytes = disk.occupiedBytes();
         for (var queue : dueNanos.keySet()) {
-asideBytes += queue.segments.bytes();
+            asideBytes += queue.segments.bytes();
             // A retry that only moves messages on is about to free what it has moved.
             usedBytes -= retried.containsValue(queue) && !lastTries.contains(queue)
                     ? first(queue).confirmedBytes()
                     : 0;
-
         }
         boolean hasWaiting = queues.stream().anyMatch(queue -> !queue.id.isAside() && queue.undeliveredMessages() > 0);
         return asideBytes >= disk.sizeBytes / SpoolStatus.ASIDE_KEPT_SHARE

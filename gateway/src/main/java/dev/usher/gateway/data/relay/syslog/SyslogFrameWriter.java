@@ -3,7 +3,7 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.MessageShape;
-import dev.usher.gateway.data.delivery.replay.SyslogReplay;
+import dev.usher.gateway.data.delivery.replay.ReplayFraming;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.device.SyslogSyntax;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Appends messages to a [MessageQueue] in the framing for Directors, with the Device's address if the listener asks
 /// for that. *Confined to one event loop.*
-public final class SyslogFrameWriter implements SyslogReplay.Framing {
+public final class SyslogFrameWriter implements ReplayFraming {
     /// What RFC 3164 has a relay put before a message without a priority.
     private static final byte[] DEFAULT_PRIORITY = "<13>".getBytes(StandardCharsets.US_ASCII);
 

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.delivery.Receipt;
 /// Callbacks for both transports of syslog, of which a listener's settings choose one. *Confined to one event loop.*
 import dev.usher.gateway.data.delivery.otlp.ExportCallbacks;
+import dev.usher.gateway.data.delivery.otlp.ExportLanes;
 import dev.usher.gateway.data.delivery.otlp.OtlpTransfers;
 import dev.usher.gateway.data.delivery.otlp.OtlpTransport;
 import dev.usher.gateway.data.delivery.queue.BacklogContext;
@@ -25,8 +26,13 @@ public interface SyslogUpstream extends ConnectionCallbacks, ExportCallbacks {
         return settings.exportsOtlp() ? new OtlpTransport() : new TcpTransport(settings);
     }
 
+    /// Those of the gateway.
+    ExportLanes exportLanes();
+
     @Override
     default Transfers newTransfers(BacklogContext backlog) {
-        return backlog.settings().exportsOtlp() ? new OtlpTransfers(backlog, this) : new TcpTransfers(backlog, this);
+        return backlog.settings().exportsOtlp()
+                ? new OtlpTransfers(backlog, exportLanes(), this)
+                : new TcpTransfers(backlog, this);
     }
 }

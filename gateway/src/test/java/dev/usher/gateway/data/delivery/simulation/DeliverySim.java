@@ -64,6 +64,16 @@ class DeliverySim {
             delivery.replay.Replay.deleteSettled,             0, does not drain
             delivery.replay.Replay.rewind,                    0, lost uncounted
             delivery.spool.SpoolBatch.sentBefore,      0, duplicates are not counted
+            delivery.queue.MessageQueue.onRefused,     0, duplicates are not counted
+            delivery.otlp.BacklogDevices.trySetAside,  0, delayed by
+            delivery.otlp.DeviceRequests.probe,        0, too many requests in an outage
+            delivery.otlp.RefusalSearch.acceptsSince,  1, set aside in an outage
+            delivery.otlp.LogExporter$Answer.throttles, 0, set aside although only throttled
+            delivery.replay.MessageMoves.isDue,        0, delayed by another Device
+            delivery.replay.MessageMoves.isBehind,     0, overtaken
+            delivery.replay.MessageMoves.areSynced,    1, lost uncounted
+            delivery.replay.MessageMoves.lacksRoom,    1, given up without a reason
+            director.ExportBackoff.isPaused,           0, too many requests in an outage
             delivery.spool.SpoolSync.start,            0, lost uncounted
             """)
     void findsABrokenRule(String method, long result, String violation) throws ReflectiveOperationException {

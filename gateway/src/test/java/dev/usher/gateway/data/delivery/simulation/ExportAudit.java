@@ -100,6 +100,14 @@ final class ExportAudit {
         } else {
             checkRequestRate(director, export.getFirst(), decision);
         }
+        if (!director.reads() && world.setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES && world.setup.hasSpool()) {
+            // With a full spool, a search runs in memory, and the Device's other messages there wait for its answer.
+            var onDisk = world.stored();
+            audit.allowOvertaking(
+                    each -> export.stream().allMatch(sent -> sent.device == each.device && sent.sends > 0)
+                            && !onDisk.contains(each),
+                    GuaranteeException.LATE_FAILURE);
+        }
         var stored = refused.isEmpty() ? Set.<Message>of() : world.stored();
         for (var each : export) {
             var device = devices.get(each.device);

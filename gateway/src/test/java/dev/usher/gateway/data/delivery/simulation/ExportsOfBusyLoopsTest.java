@@ -29,6 +29,9 @@ class ExportsOfBusyLoopsTest implements BacklogOwner {
     void aRequestThatIsDueWaitsForNoLaterDevices(int eventLoops) {
         var loops = IntStream.range(0, eventLoops).mapToObj(_ -> busyLoop()).toList();
         world.time.pass(1_000);
+        // Only a Device that was accepted once shares requests.
+        connectAndSend(loops.getFirst());
+        world.time.pass(1_000);
 
         world.directors.getFirst().become(Condition.PAUSED);
         for (int millis = 0; millis < 2_000; millis++) {

@@ -188,6 +188,7 @@ final class ScriptedExports {
         @Override
         public Request send(Target target, ByteBuf body, Consumer<Answer> done) {
             var messages = read(body);
+            messages.forEach(each -> each.invalid = bad.contains(each));
             int code = status.applyAsInt(messages);
             requests.add(new Export(world.time.millis(), messages, code));
             if (code == 200) {
