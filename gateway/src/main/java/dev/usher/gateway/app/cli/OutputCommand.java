@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /// A command that prints its result as a table, as JSON or as YAML.
-
 public abstract class OutputCommand extends BaseCommand {
 
     public enum Format {

@@ -1,13 +1,13 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
-/// The messages that one Device has in a spool. *Immutable.*
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
+/// The messages that one Device has in a spool. *Immutable.*
 public record SpooledSource(String source, long messages, Instant oldestArrival) {
     /// Reads all that is aside, or else the whole backlog. The Device with the most messages comes first.
     static List<SpooledSource> findAll(SpoolFolder folder, boolean aside) throws IOException {

@@ -1,8 +1,6 @@
 package dev.usher.gateway.control.monitoring;
 
 import dev.usher.gateway.control.store.DeviceRow;
-/// Writes whose messages are being set aside, for an alert. The metrics need no login, so they have a Device's name and
-/// not its address, and a Director's status and not its words, which may repeat a message. *Stateless.*
 import dev.usher.gateway.core.status.GaugeWriter;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.GatewayOverview;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Writes whose messages are being set aside, for an alert. The metrics need no login, so they have a Device's name and
+/// not its address, and a Director's status and not its words, which may repeat a message. *Stateless.*
 final class AsideGauges {
     private AsideGauges() {}
 

@@ -4,11 +4,11 @@ import dev.usher.gateway.core.exchange.HashKeys;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+
 /// Says when a Device that one endpoint has refused may try it again. Other Devices never wait.
 ///
 /// While the endpoint accepts nothing, it has pauses that grow. In each, a limited number of the refused Devices have
 /// one try, in turns. *Thread-safe:* one monitor.
-
 public final class ExportBackoff {
 
     public static final long FIRST_NANOS = Duration.ofSeconds(1).toNanos();

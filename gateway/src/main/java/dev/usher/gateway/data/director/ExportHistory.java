@@ -19,6 +19,9 @@ public final class ExportHistory {
 
     private static final long ERRATIC_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /// How long Devices wait for requests of their own, before they share some with each other.
+    private static final long SHORTAGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
     public final ExportBackoff backoff = new ExportBackoff();
 
     /// For the requests in flight that single Devices have to themselves.
@@ -26,6 +29,8 @@ public final class ExportHistory {
 
     private volatile @Nullable Long erraticNanos;
     private volatile long answeredNanos;
+    private @Nullable Long firstShortageNanos;
+    private long lastShortageNanos;
     private volatile @Nullable Long acceptedNanos;
     private volatile boolean failing;
     private volatile int limitBytes = BYTES_MAX;
@@ -55,6 +60,15 @@ public final class ExportHistory {
     /// Whether it has accepted a request within `time`, and no outage has shown since.
     public boolean isAccepting(Duration time, long nowNanos) {
         return acceptedNanos != null && !failing && nowNanos - answeredNanos <= time.toNanos();
+    }
+
+    /// Notes that a Device has found no permit of [#ownRequests], and returns whether that has gone on for too long.
+    public synchronized boolean onNoOwnRequest(long nowNanos) {
+        if (firstShortageNanos == null || nowNanos - lastShortageNanos > SHORTAGE_NANOS_MAX) {
+            firstShortageNanos = nowNanos;
+        }
+        lastShortageNanos = nowNanos;
+        return nowNanos - firstShortageNanos >= SHORTAGE_NANOS_MAX;
     }
 
     /// Notes that it has accepted the very messages that it had refused.

@@ -2,11 +2,11 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
-/// The Devices of one listener whose messages may share a request. Loki's answer tells only of the last Device in a
-/// request, so each first needs an accepted request of its own. *Thread-safe.*
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+/// The Devices of one listener whose messages may share a request. Loki's answer tells only of the last Device in a
+/// request, so each first needs an accepted request of its own. *Thread-safe.*
 final class AcceptedDevices {
 
     /// Further new Devices share requests at once, as their addresses may be forged.

@@ -7,7 +7,6 @@ import dev.usher.gateway.data.delivery.queue.BacklogContext;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
-/// What the answers have shown of the Devices of one backlog. *Confined to one event loop.*
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
+/// What the answers have shown of the Devices of one backlog. *Confined to one event loop.*
 final class BacklogDevices {
 
     private static final int SEARCHES_MAX = 8192;

@@ -2,10 +2,10 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
-/// Sends the batches of one Device alone, and takes one step of its [RefusalSearch]. *Confined to one event loop.*
 import dev.usher.gateway.data.director.ExportBackoff;
 import java.time.Duration;
 
+/// Sends the batches of one Device alone, and takes one step of its [RefusalSearch]. *Confined to one event loop.*
 final class DeviceRequests extends RequestSequence {
 
     static final Duration WAIT_MAX = Duration.ofMinutes(5);
@@ -117,6 +117,10 @@ final class DeviceRequests extends RequestSequence {
         }
         var probe = later.keep(search.nextProbe(later.messages()));
         later = probe.keep(1);
+        sendProbe(probe, search, refusal);
+    }
+
+    private void sendProbe(ExportPart probe, RefusalSearch search, RefusalSearch.Refusal refusal) {
         send(probe, probe.body(callbacks.exporter()), () -> onProbeAccepted(search), (_, answer) -> {
             if (!answer.throttles()) {
                 probeWithNewest(search, refusal);
@@ -131,17 +135,19 @@ final class DeviceRequests extends RequestSequence {
         }
         var newest = devices.hasMore() && devices.replayed != null ? devices.replayed.newest() : null;
         var export = newest == null || !newest.origin().source().equals(device) ? null : newest.export();
-        // A Director that is recovering could take it by chance.
-        boolean risky =
-                export != null && refusal.answer().blamesDirector() && export.stamp() - firstStamp > SPAN_NANOS_MAX;
-        var probe = export == null || risky ? later.keep(later.messages() - 1) : new ExportPart();
-        var body = probe.body(callbacks.exporter());
-        if (newest != null && export != null && !risky) {
+        boolean far = export != null && export.stamp() - firstStamp > SPAN_NANOS_MAX;
+        // A far one costs all between them at Loki, and a Director that is recovering could take it by chance.
+        boolean risky = far && (refusal.answer().blamesDirector() || share.isCutShort);
+        if (!later.items().isEmpty() && (export == null || far)) {
+            var last = later.keep(later.messages() - 1);
+            later = new ExportPart();
+            sendProbe(last, search, refusal);
+        } else if (newest != null && export != null && !risky) {
+            var none = new ExportPart();
+            var body = none.body(callbacks.exporter());
             body.add(newest, export.stamp());
             share.queue.accounting.onWritten(endpoint.director(), 1, true);
-        }
-        if (body.size() > 0) {
-            send(probe, body, () -> onProbeAccepted(search), (_, _) -> {});
+            send(none, body, () -> onProbeAccepted(search), (_, _) -> {});
         }
     }
 

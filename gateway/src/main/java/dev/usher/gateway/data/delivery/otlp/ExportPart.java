@@ -4,10 +4,10 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import java.util.ArrayList;
 import java.util.List;
-/// The batches of one request, with those of each Device in order. *Confined to one event loop.*
 import java.util.Objects;
 import java.util.function.Predicate;
 
+/// The batches of one request, with those of each Device in order. *Confined to one event loop.*
 final class ExportPart {
 
     private final List<Item> items = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery.otlp;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.BacklogOwner;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
@@ -15,21 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /// Sends the batches that one event loop has in an [ExportGroup] to one Director by OTLP. As a rule the group makes one
 /// request. A Device that is not among the [AcceptedDevices] gets one of its own beside it.
 ///
 /// Batches stay in their queues, and leave them when they are accepted or set aside. Whatever is left at the end waits
 /// again in its backlog. *Confined to one event loop.*
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-
 final class LogExport {
 
     /// How long a message waits for others.
     private static final long LINGER_NANOS = Duration.ofMillis(100).toNanos();
-
-    /// How long a message waits for a request of its own, before it shares one with others that wait.
-    private static final long OWN_REQUEST_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// Searches leave so many of [ExportHistory#ownRequests] to the other Devices.
     private static final int RESERVED_REQUESTS = 16;
@@ -112,12 +110,15 @@ final class LogExport {
         }
         var together = new SharedRequests(shared, callbacks, target(false));
         together.merged = merged;
-        var own = ownRequests(alone);
-        sequences += 1 + own.size();
+        var rest = new ExportPart();
+        var own = ownRequests(alone, rest);
+        var ofRest = new SharedRequests(rest, callbacks, target(false));
+        sequences += 2 + own.size();
         if (!shares.isEmpty()) {
             group.onSent(callbacks.nowNanos());
         }
         together.start(this::onSequenceEnded);
+        ofRest.start(this::onSequenceEnded);
         own.forEach(each -> each.start(() -> {
             endpoint.exports.ownRequests.release();
             onSequenceEnded();
@@ -143,7 +144,9 @@ final class LogExport {
     }
 
     /// Parts that get no request wait again in their backlogs.
-    private List<RequestSequence> ownRequests(List<ExportPart> parts) {
+    ///
+    /// @param rest gets those that cannot wait, if no request of a Device is free
+    private List<RequestSequence> ownRequests(List<ExportPart> parts, ExportPart rest) {
         var permits = endpoint.exports.ownRequests;
         var own = new ArrayList<RequestSequence>();
         var granted = new ArrayList<ExportPart>();
@@ -159,9 +162,9 @@ final class LogExport {
                 }
             } else if (permits.tryAcquire()) {
                 granted.add(part);
-            } else if (!granted.isEmpty() && !canWait(first)) {
+            } else if (!canWait(devices.backlog.owner())) {
                 // The other half stays alone, so that ever fewer Devices wait.
-                var host = granted.get(dealt++ % Math.ceilDiv(granted.size(), 2));
+                var host = granted.isEmpty() ? rest : granted.get(dealt++ % Math.ceilDiv(granted.size(), 2));
                 host.addAll(part);
                 mixed.add(host);
             }
@@ -175,11 +178,8 @@ final class LogExport {
         return own;
     }
 
-    private boolean canWait(ExportPart.Item first) {
-        var owner = first.share().devices.backlog.owner();
-        return callbacks.nowNanos() - first.batch().arrivalNanos < OWN_REQUEST_NANOS
-                && !owner.isCritical()
-                && !owner.isClosing();
+    private boolean canWait(BacklogOwner owner) {
+        return !endpoint.exports.onNoOwnRequest(callbacks.nowNanos()) && !owner.isCritical() && !owner.isClosing();
     }
 
     private LogExporter.Target target(boolean suspect) {

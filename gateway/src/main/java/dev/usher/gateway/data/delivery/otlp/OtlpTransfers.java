@@ -9,10 +9,10 @@ import dev.usher.gateway.data.delivery.queue.Transfers;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 import java.util.Objects;
-/// Puts the batches of one backlog into exports. *Confined to one event loop.*
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// Puts the batches of one backlog into exports. *Confined to one event loop.*
 public final class OtlpTransfers implements Transfers {
 
     /// After an export that could send none of its batches.

@@ -2,13 +2,13 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.data.count.InFlightSlot;
-/// By OTLP: the Director answers each [LogExport]. *Immutable.*
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 
+/// By OTLP: the Director answers each [LogExport]. *Immutable.*
 public record OtlpTransport() implements SyslogTransport {
 
     @Override

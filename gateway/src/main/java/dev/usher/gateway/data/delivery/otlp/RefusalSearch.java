@@ -5,13 +5,13 @@ import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// Finds out which messages of one Device stay refused, from the front, so that the others keep their order.
 ///
 /// A refused request is halved. A single message is set aside when its Director has refused it, has accepted something
 /// else, and keeps refusing it. While the Director accepts nothing, only the first message is sent, and then a later
 /// one as a probe. For a throttled Device, only its own accepted messages count. *Confined to one event loop.*
-import org.jspecify.annotations.Nullable;
-
 final class RefusalSearch {
 
     private static final int GROWTH = 4;

@@ -1,8 +1,6 @@
 package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
-/// Sends some batches of a [LogExport], one request at a time, and counts what becomes of them. A subclass says what
-/// follows an answer. *Confined to one event loop.*
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
@@ -17,6 +15,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+/// Sends some batches of a [LogExport], one request at a time, and counts what becomes of them. A subclass says what
+/// follows an answer. *Confined to one event loop.*
 abstract class RequestSequence {
 
     final ExportCallbacks callbacks;

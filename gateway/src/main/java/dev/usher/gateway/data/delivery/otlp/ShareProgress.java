@@ -4,9 +4,9 @@ import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import java.util.ArrayList;
 import java.util.List;
-/// How far the batches of one [ExportShare] have come. *Confined to one event loop.*
 import org.jspecify.annotations.Nullable;
 
+/// How far the batches of one [ExportShare] have come. *Confined to one event loop.*
 final class ShareProgress {
 
     final BacklogDevices devices;

@@ -5,9 +5,9 @@ import dev.usher.gateway.data.director.ExportBackoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.stream.IntStream;
+
 /// Sends the batches of several Devices together. After a refusal, each of them gets a request of its own. *Confined to
 /// one event loop.*
-
 final class SharedRequests extends RequestSequence {
 
     /// The Director's time to wait may be meant for only one of the Devices.

@@ -2,9 +2,9 @@ package dev.usher.gateway.data.delivery.queue;
 
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.count.TrafficCounter;
-/// What a [SyslogBacklog] shares with its [Transfers].
 import java.util.function.BooleanSupplier;
 
+/// What a [SyslogBacklog] shares with its [Transfers].
 ///
 /// @param canSpool whether its messages are live, and their listener has a spool with room
 public record BacklogContext(

@@ -1,10 +1,10 @@
 package dev.usher.gateway.data.delivery.queue;
 
 import java.util.ArrayDeque;
-/// Batches in order, and the memory that they take. *Confined to one event loop.*
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Batches in order, and the memory that they take. *Confined to one event loop.*
 public final class Batches {
     final ArrayDeque<MessageBatch> list = new ArrayDeque<>(4);
     long size;

@@ -4,9 +4,9 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import java.util.List;
 import java.util.Set;
-/// The queue of a spool that a backlog gets its messages from. *Confined to one event loop.*
 import org.jspecify.annotations.Nullable;
 
+/// The queue of a spool that a backlog gets its messages from. *Confined to one event loop.*
 public interface ReplayedQueue {
 
     /// 0 unless its messages were set aside before.

@@ -1,12 +1,12 @@
 package dev.usher.gateway.data.delivery.queue;
 
 import dev.usher.gateway.data.count.InFlightSlot;
-/// A way to Directors that give a receipt for particular messages: TCP or OTLP. A [SyslogBacklog] knows no more of
-/// either than this and its [Transfers]. *Immutable.*
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.director.EndpointHealth;
 
+/// A way to Directors that give a receipt for particular messages: TCP or OTLP. A [SyslogBacklog] knows no more of
+/// either than this and its [Transfers]. *Immutable.*
 public interface SyslogTransport extends Receipt {
 
     /// Whether a Director reads a stream of bytes, in which one message can change the meaning of the next.

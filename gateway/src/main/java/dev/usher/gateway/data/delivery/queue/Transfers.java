@@ -2,9 +2,9 @@ package dev.usher.gateway.data.delivery.queue;
 
 import dev.usher.gateway.data.director.EndpointHealth;
 import org.jspecify.annotations.Nullable;
+
 /// Begins the [Transfer]s of one [SyslogBacklog], one at a time, and draws the conclusions from their ends. *Confined
 /// to one event loop.*
-
 public interface Transfers {
 
     SyslogTransport transport();

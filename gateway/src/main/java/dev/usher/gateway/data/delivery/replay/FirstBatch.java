@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.delivery.replay;
 
 import dev.usher.gateway.data.delivery.spool.ClockRun;
-/// The batch of a source that the spool had first.
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 
+/// The batch of a source that the spool had first.
 record FirstBatch(ClockRun run, long arrivalMillis, boolean sentBefore) {
     /// [SpoolTimes] makes an overtaken batch older than those that have passed it. If the clock was set between
     /// them, the only sign is that the same process has sent the one and not the other.

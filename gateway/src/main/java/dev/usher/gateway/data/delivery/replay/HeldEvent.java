@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.delivery.replay;
 
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
-/// Holds the last batch of a replayed backlog back for further lines of a [SpooledEvent]. *Confined to one event loop.*
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.MessageShape;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Holds the last batch of a replayed backlog back for further lines of a [SpooledEvent]. *Confined to one event loop.*
 final class HeldEvent {
 
     /// How long an event is held back in all.

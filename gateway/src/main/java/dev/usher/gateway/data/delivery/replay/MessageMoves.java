@@ -5,9 +5,6 @@ import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
 import dev.usher.gateway.data.delivery.spool.QueueName;
 import dev.usher.gateway.data.delivery.spool.SideQueues;
-/// Moves messages out of the queue that a [SyslogReplay] reads: aside if they stay refused, and to a queue of their
-/// Device if refusals delay it. The spool is read and deleted in order, so they would else hold up all Devices.
-/// *Confined to one event loop.*
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
 import java.time.Duration;
@@ -17,6 +14,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// Moves messages out of the queue that a [SyslogReplay] reads: aside if they stay refused, and to a queue of their
+/// Device if refusals delay it. The spool is read and deleted in order, so they would else hold up all Devices.
+/// *Confined to one event loop.*
 final class MessageMoves implements ReplayedQueue {
 
     /// How long a Device that is refused may hold up the replay.
@@ -69,7 +69,10 @@ final class MessageMoves implements ReplayedQueue {
             return false;
         }
         boolean due = isBehind(device)
-                ? full || finishing || backlog.hasWaiting() && backlog.ageNanos() >= BEHIND_NANOS_MAX
+                ? full
+                        || finishing
+                        || queue.isNearlyFull()
+                        || backlog.hasWaiting() && backlog.ageNanos() >= BEHIND_NANOS_MAX
                 : backlog.transfers.refusedNanos() >= (finishing ? 0 : REFUSED_NANOS_MAX)
                         || queue.id.isAside() && (finishing || !reader.spool.aside.isRetried(queue, device));
         return due && !lacksRoom() && sideQueues.canMove(queue, targetOf(device));
@@ -103,7 +106,10 @@ final class MessageMoves implements ReplayedQueue {
         return queue.id.isAside() ? queue.id.nextAside() : queue.id.ofDevice(device);
     }
 
-    /// Whether the originals may be deleted.
+    long lastMove() {
+        return lastMove;
+    }
+
     boolean areSynced() {
         return sideQueues.isSynced(lastMove);
     }
@@ -136,7 +142,12 @@ final class MessageMoves implements ReplayedQueue {
 
     @Override
     public boolean lacksRoom() {
-        return queue.id.isAside() && reader.spool.aside.isLastTry(queue) || reader.spool.aside.isDiskFull();
+        var aside = reader.spool.aside;
+        if (!queue.id.isAside()) {
+            return aside.isDiskFull();
+        }
+        // A copy that the disk does not take keeps its replay from freeing that disk.
+        return aside.isLastTry(queue) || asideLevel() == 1 && aside.isDiskFull() && !sideQueues.areAllSynced();
     }
 
     @Override

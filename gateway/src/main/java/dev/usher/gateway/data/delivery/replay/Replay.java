@@ -54,6 +54,9 @@ public abstract class Replay {
     /// The last of those, which new messages could still overtake.
     private final ArrayDeque<Round> unread = new ArrayDeque<>();
 
+    /// Those that are settled, until the copies of their moved messages are synced.
+    private final ArrayDeque<Settled> settled = new ArrayDeque<>();
+
     private final List<Runnable> drops = new ArrayList<>();
     private long offeredBytes;
     private long deletedBytes;
@@ -69,6 +72,8 @@ public abstract class Replay {
         /// The reader is rewound, and the backlogs send nothing until the next step has emptied them.
         FAILED
     }
+
+    private record Settled(Round round, long lastMove) {}
 
     private record Round(long endNanos, List<SpoolChunk.Receipt> chunks, List<Runnable> drops, long endBytes) {}
 
@@ -101,9 +106,9 @@ public abstract class Replay {
         return nanos;
     }
 
-    /// False while the only safe copy of some messages is among those that are settled.
-    boolean mayDelete() {
-        return true;
+    /// The number of its last move to another queue; 0 for none.
+    long lastMove() {
+        return 0;
     }
 
     /// Reads no more, as the listener ends.
@@ -174,8 +179,11 @@ public abstract class Replay {
         }
         long earliestNanos = earliestUnsettled(ticker.nanos() + 1);
         var chunks = new ArrayList<SpoolChunk.Receipt>();
-        while (mayDelete() && !sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
-            var round = sent.removeFirst();
+        while (!sent.isEmpty() && sent.getFirst().endNanos - earliestNanos < 0) {
+            settled.add(new Settled(sent.removeFirst(), lastMove()));
+        }
+        while (!settled.isEmpty() && reader.spool.sideQueues.isSynced(settled.getFirst().lastMove)) {
+            var round = settled.removeFirst().round;
             chunks.addAll(round.chunks);
             deletedBytes = round.endBytes;
             round.drops.forEach(Runnable::run);
@@ -197,13 +205,14 @@ public abstract class Replay {
     }
 
     protected final int sentRounds() {
-        return sent.size();
+        return sent.size() + settled.size();
     }
 
     /// Begins again at the first batch that is not deleted. A backlog may be the caller.
     protected final void rewind() {
         state = State.FAILED;
         sent.clear();
+        settled.clear();
         unread.clear();
         deletedBytes = offeredBytes;
         drops.clear();
@@ -212,7 +221,7 @@ public abstract class Replay {
 
     /// Whether all that was read is deleted.
     protected boolean isIdle() {
-        return sent.isEmpty() && reader.isIdle();
+        return sentRounds() == 0 && reader.isIdle();
     }
 
     /// Whether a listener that ends gains nothing by waiting for this replay.

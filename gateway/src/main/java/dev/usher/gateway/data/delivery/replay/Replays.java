@@ -68,7 +68,7 @@ public final class Replays {
             end(queue);
         } else if (spool.aside.givesWay(queue) && replay.freesNoRoom()) {
             replay.close();
-            queue.evictOldest();
+            queue.evictOldest(() -> spool.aside.givesWay(queue));
             end(queue);
         } else if (queue.id.isAside() && spool.aside.needsRoom() && replay.freesNoRoom()) {
             end(queue);

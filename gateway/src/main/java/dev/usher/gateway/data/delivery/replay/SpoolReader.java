@@ -162,6 +162,7 @@ public final class SpoolReader {
     /// Allows a read after one that found nothing, if the queue has messages.
     public void wake() {
         exhausted = queue.undeliveredMessages() == 0;
+        foundMore &= !exhausted;
     }
 
     /// Those of the chunks whose batches have all been removed.

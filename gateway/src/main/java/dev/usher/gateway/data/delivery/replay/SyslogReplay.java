@@ -281,8 +281,8 @@ public final class SyslogReplay extends Replay {
     }
 
     @Override
-    boolean mayDelete() {
-        return moves.areSynced();
+    long lastMove() {
+        return moves.lastMove();
     }
 
     @Override

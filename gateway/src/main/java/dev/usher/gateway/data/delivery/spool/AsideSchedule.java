@@ -4,8 +4,6 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.SpoolStatus;
 import java.time.Duration;
-/// Says when the messages that a spool has set aside are tried again, and when they give way to waiting ones.
-/// *Thread-safe:* one monitor.
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// Says when the messages that a spool has set aside are tried again, and when they give way to waiting ones.
+/// *Thread-safe:* one monitor.
 public final class AsideSchedule {
 
     /// For each level.

@@ -3,13 +3,13 @@ package dev.usher.gateway.data.delivery.spool;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// The name of a queue's folder. A target has its main queue, and side queues to which replays move messages.
 ///
 /// @param device null unless it is the queue of one Device
 /// @param asideLevel 0 unless its messages are set aside; a higher level is tried more rarely
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-
 public record QueueName(String target, @Nullable IpAddress device, int asideLevel) {
 
     /// The last two levels take turns, as a retry moves what stays refused to another queue.

@@ -240,6 +240,10 @@ final class Segment {
         return unwritten == null && unsyncedTail == null;
     }
 
+    boolean isSyncedUpTo(Position end) {
+        return synced.offset >= end.offset;
+    }
+
     boolean isSynced() {
         return synced.offset >= bytes;
     }

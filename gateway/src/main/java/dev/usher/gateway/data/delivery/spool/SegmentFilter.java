@@ -2,11 +2,11 @@ package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.gateway.core.net.IpAddress;
 import java.io.IOException;
-/// Removes the messages of one Device from a segment, and any that are damaged. The others go to a copy, which is
-/// synced before it takes the segment's name, so a crash loses none of them. *Confined to the spool's thread.*
 import java.nio.file.Path;
 import java.util.List;
 
+/// Removes the messages of one Device from a segment, and any that are damaged. The others go to a copy, which is
+/// synced before it takes the segment's name, so a crash loses none of them. *Confined to the spool's thread.*
 final class SegmentFilter {
     static final String COPY_NAME = "filtered";
 

@@ -1,13 +1,14 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.gateway.core.net.IpAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+
 /// Moves messages between the queues of a spool: to that of one Device, so that they hold up no other, or aside.
 ///
 /// A move appends a copy. The original is deleted in its turn, once the copy is synced, and the two count as one
 /// message meanwhile. *Thread-safe:* the monitor keeps a queue from being removed while it gets a copy.
-import java.util.Map;
-
 public final class SideQueues {
 
     /// For each target. Each has a replay with at least one record in memory, and a file to sync.
@@ -18,6 +19,11 @@ public final class SideQueues {
     private final SpoolSync sync;
     private volatile long moves;
     private volatile long syncedMoves;
+
+    /// What has to be synced for the first `awaitedMoves`. Both are confined to the spool's thread.
+    private final Map<Segment, Segment.Position> awaited = new HashMap<>();
+
+    private long awaitedMoves;
 
     SideQueues(SpoolDisk disk, Map<String, SpoolQueue> queues, SpoolSync sync) {
         this.disk = disk;
@@ -65,22 +71,39 @@ public final class SideQueues {
         return move <= syncedMoves;
     }
 
-    /// Does not wait for the next second.
+    public boolean areAllSynced() {
+        return isSynced(moves);
+    }
+
+    /// To be called for as long as a move is not synced.
     public void syncSoon() {
-        if (disk.writeFault == null) {
-            disk.execute(() -> {
-                queues.values().forEach(SpoolQueue::write);
+        disk.execute(() -> {
+            if (awaited.isEmpty()) {
+                awaitedMoves = moves;
+                queues.values().stream().filter(queue -> !queue.id.isMain()).forEach(queue -> {
+                    queue.write();
+                    queue.segments.all().forEach(segment -> awaited.put(segment, segment.end()));
+                });
+            }
+            if (disk.writeFault == null) {
                 sync.start();
-            });
-        }
+            }
+        });
     }
 
     /// To be called on the spool's thread after each task.
     void publish() {
-        long made = moves;
-        if (made != syncedMoves && queues.values().stream().allMatch(each -> each.id.isMain() || each.isSynced())) {
-            syncedMoves = made;
+        awaited.entrySet().removeIf(each -> isSafe(each.getKey(), each.getValue()));
+        if (awaited.isEmpty()) {
+            syncedMoves = awaitedMoves;
         }
+    }
+
+    private boolean isSafe(Segment segment, Segment.Position end) {
+        var queue = queues.get(segment.name.queue());
+        return segment.isSyncedUpTo(end) && !disk.unsyncedFolders.contains(segment.name.folder())
+                || queue == null
+                || !queue.segments.all().contains(segment);
     }
 
     /// Forgets the queues of Devices that have caught up. To be called on the spool's thread.

@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -334,17 +335,12 @@ public final class SpoolQueue {
     }
 
     /// Drops its first segment. The caller holds the permit, and runs no replay.
-    public void evictOldest() {
-        disk.execute(segments::evictFirst);
-    }
-
-    /// Whether all that was appended would outlast a power failure, or is confirmed.
-    boolean isSynced() {
-        return stored == appended.get()
-                && segments.all().stream()
-                        .allMatch(each -> each.isWritten()
-                                && each.isSynced()
-                                && !disk.unsyncedFolders.contains(each.name.folder()));
+    public void evictOldest(BooleanSupplier stillNeeded) {
+        disk.execute(() -> {
+            if (stillNeeded.getAsBoolean()) {
+                segments.evictFirst();
+            }
+        });
     }
 
     /// Those that are neither confirmed nor moved on, written or not.

@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// What `usher spool` asks of the running gateway, and how far that has come: an empty file in the spool's folder.
 ///
 /// The name says it all, and the gateway answers by renaming. So a request needs no admin port and no free block on the
@@ -15,9 +18,6 @@ import java.util.regex.Matcher;
 /// @param source null for all Devices
 /// @param epochMillis when it was made, or last renamed
 /// @param messages how many were discarded so far
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-
 public record SpoolRequest(
         long id, Action action, @Nullable IpAddress source, State state, long epochMillis, long messages) {
     /// An older request is never taken, as it would meet other messages than the operator meant.

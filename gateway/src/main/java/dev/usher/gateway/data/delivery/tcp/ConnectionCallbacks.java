@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.delivery.tcp;
 
 import dev.usher.gateway.core.net.IpAddress;
-/// What connections to Directors need of the gateway. *Confined to one event loop.*
 import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.director.EndpointHealth;
 import org.jspecify.annotations.Nullable;
 
+/// What connections to Directors need of the gateway. *Confined to one event loop.*
 public interface ConnectionCallbacks extends UpstreamCallbacks {
 
     StreamSocket newSocket(EndpointHealth endpoint, StreamSocket.Listener listener);

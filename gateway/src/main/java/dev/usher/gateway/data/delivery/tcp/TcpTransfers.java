@@ -9,8 +9,8 @@ import dev.usher.gateway.data.delivery.queue.Transfers;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-/// Puts the batches of one backlog on connections of their [TrafficClass]. *Confined to one event loop.*
 
+/// Puts the batches of one backlog on connections of their [TrafficClass]. *Confined to one event loop.*
 public final class TcpTransfers implements Transfers {
 
     private final TcpTransport transport;

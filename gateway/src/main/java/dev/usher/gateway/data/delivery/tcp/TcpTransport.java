@@ -6,10 +6,10 @@ import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.director.CloseJudge;
-/// By TCP: the Director closes the connection after its end, and the [CloseJudge] believes that. *Immutable.*
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
 
+/// By TCP: the Director closes the connection after its end, and the [CloseJudge] believes that. *Immutable.*
 public record TcpTransport(SyslogSettings settings) implements SyslogTransport {
 
     @Override

@@ -3,7 +3,6 @@ package dev.usher.gateway.data.relay.syslog;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.data.delivery.Receipt;
-/// Callbacks for both transports of syslog, of which a listener's settings choose one. *Confined to one event loop.*
 import dev.usher.gateway.data.delivery.otlp.ExportCallbacks;
 import dev.usher.gateway.data.delivery.otlp.ExportLanes;
 import dev.usher.gateway.data.delivery.otlp.OtlpTransfers;
@@ -15,6 +14,7 @@ import dev.usher.gateway.data.delivery.tcp.ConnectionCallbacks;
 import dev.usher.gateway.data.delivery.tcp.TcpTransfers;
 import dev.usher.gateway.data.delivery.tcp.TcpTransport;
 
+/// Callbacks for both transports of syslog, of which a listener's settings choose one. *Confined to one event loop.*
 public interface SyslogUpstream extends ConnectionCallbacks, ExportCallbacks {
 
     static Receipt receiptOf(ListenerProtocol protocol) {

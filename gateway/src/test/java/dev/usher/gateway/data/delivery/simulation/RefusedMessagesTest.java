@@ -3,7 +3,6 @@ package dev.usher.gateway.data.delivery.simulation;
 import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport.TCP;
 import static dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport.UDP_TO_TCP;
 import static org.assertj.core.api.Assertions.assertThat;
-/// What follows when Directors of OTLP refuse some messages, some Devices or everything.
 
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// What follows when Directors of OTLP refuse some messages, some Devices or everything.
 class RefusedMessagesTest {
 
     private static ScriptedExports withSpool(Transport transport, int directors) {
@@ -159,6 +159,35 @@ class RefusedMessagesTest {
 
         run.assertValidArrivedOnceInOrder();
         assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
+    }
+
+    @Test
+    void aFailingDiskCostsNothingThatIsAside() {
+        var run = withSpool(TCP, 1);
+        run.refuseBadWith(403);
+        run.bad.add(run.send(0, 10).get(4));
+        run.pass(60);
+
+        run.world.disk.failWrites(true);
+        run.pass(400);
+
+        assertThat(run.ledger().dropped()).isZero();
+    }
+
+    @Test
+    void aRowOfBadLinesLetsNoRecentMessagePassAnOldBacklog() {
+        var run = withSpool(TCP, 1);
+        run.status = _ -> 503;
+        run.bad.addAll(run.send(0, 1000).subList(0, 998));
+        run.pass(1300);
+        var recent = run.send(0, 1);
+        run.pass(10);
+
+        run.refuseBadWith(403);
+        run.pass(70);
+
+        run.assertValidArrived();
+        assertThat(run.stored.getFirst()).isNotIn(recent);
     }
 
     @Test

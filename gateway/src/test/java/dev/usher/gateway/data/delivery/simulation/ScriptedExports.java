@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// A simulated gateway that exports by OTLP to Directors whose answers a test decides.
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.foundation.time.Timers;
@@ -26,6 +25,7 @@ import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
+/// A simulated gateway that exports by OTLP to Directors whose answers a test decides.
 final class ScriptedExports {
 
     static final int LARGE_SPOOL = 64 << 20;

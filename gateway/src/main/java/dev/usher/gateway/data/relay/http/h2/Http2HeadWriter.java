@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes heads as header blocks for HTTP/2: the same fields as [HttpHeadWriter] does for HTTP/1.1. Each block is valid
 /// until the next one is written. *Stateless.*
-
 final class Http2HeadWriter {
 
     private static final byte[] REQUEST_ID = HttpCharacters.bytes("x-request-id");
