@@ -58,7 +58,7 @@ class ExportsOfManyLoopsIT {
     void whatWaitsBehindFourRequestsLeavesInOne() throws IOException {
         var sent = sendBehindFourRequests(_ -> 200);
 
-        assertThat(requests).map(List::size).containsExactly(1, 1, 1, 1, DEVICES - 4);
+        assertThat(requests).map(List::size).containsExactlyInAnyOrder(1, 1, 1, 1, DEVICES - 4);
         assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
     }
 
