@@ -71,7 +71,6 @@ class DeliverySim {
             delivery.otlp.LogExporter$Answer.throttles, 0, set aside although only throttled
             delivery.replay.MessageMoves.isDue,        0, delayed by another Device
             delivery.replay.MessageMoves.isBehind,     0, overtaken
-            delivery.spool.SideQueues.isSynced,        1, lost uncounted
             delivery.replay.MessageMoves.lacksRoom,    1, given up without a reason
             director.ExportBackoff.isPaused,           0, too many requests in an outage
             delivery.spool.SpoolSync.start,            0, lost uncounted

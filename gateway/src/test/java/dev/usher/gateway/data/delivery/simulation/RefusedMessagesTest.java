@@ -9,6 +9,7 @@ import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,35 @@ class RefusedMessagesTest {
 
         run.assertValidArrivedOnceInOrder();
         assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
+    }
+
+    @Test
+    void theOriginalStaysUntilItsCopyIsSynced() {
+        var run = withSpool(TCP, 1);
+        run.refuseBadWith(403);
+        var bad = run.send(0, 10).getFirst();
+        run.bad.add(bad);
+        run.pass(2);
+
+        run.world.disk.failSyncs(true);
+        run.pass(10);
+
+        run.assertValidArrived();
+        assertThat(run.world.stored()).hasSize(10);
+        assertThat(bad.wasAside).isTrue();
+    }
+
+    @ParameterizedTest
+    @Tag("soak")
+    @Tag("simulations")
+    @CsvSource(textBlock = """
+            delivery.spool.SideQueues.isSynced,            1, theOriginalStaysUntilItsCopyIsSynced
+            delivery.otlp.BacklogDevices.mayShare,         1, aDeviceWhoseRefusalOthersWouldHideIsNotConfirmed
+            delivery.otlp.RefusalSearch.isOverdue,         0, manyBadLinesFarAwayHoldUpNoLaterOnes
+            delivery.spool.AsideSchedule.isDue,            0, whatIsAsideOutlastsAKillAndIsTriedEverMoreRarely
+            """)
+    void eachRuleIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
+        assertThat(new BrokenRule(method, result).failureOf(getClass(), test)).isInstanceOf(AssertionError.class);
     }
 
     @Test
