@@ -36,8 +36,8 @@ final class LogRequestBody {
         int attributeBytes;
         int recordBytes;
 
-        @Nullable
-        MessageBatch lastBatch;
+        /// Its messages in the batch that is being added.
+        int inBatch;
 
         long nextStamp;
 
@@ -68,14 +68,29 @@ final class LogRequestBody {
     void add(MessageBatch batch, IntFunction<IpAddress> sources) {
         var in = batch.view();
         boolean ascii = LogRecords.isAscii(in, 0, in.limit());
+        var owners = assignStamps(batch, sources);
         batch.forEachMessage((index, start, length) -> {
-            var device = devices.computeIfAbsent(sources.apply(index), this::newDevice);
-            if (!batch.equals(device.lastBatch)) {
-                device.lastBatch = batch;
-                device.nextStamp = batch.stamp;
-            }
+            var device = owners[index];
             device.add(LogRecords.Message.of(in, start, withoutLineEnd(in, start, length), device.nextStamp++, ascii));
         });
+    }
+
+    /// Returns the Device of each message. See [MessageBatch#stamp].
+    private OfDevice[] assignStamps(MessageBatch batch, IntFunction<IpAddress> sources) {
+        var owners = new OfDevice[batch.messages];
+        for (int index = 0; index < owners.length; index++) {
+            owners[index] = devices.computeIfAbsent(sources.apply(index), this::newDevice);
+            owners[index].inBatch++;
+        }
+        long next = batch.stamp;
+        for (var device : owners) {
+            if (device.inBatch > 0) {
+                device.nextStamp = next;
+                next += device.inBatch;
+                device.inBatch = 0;
+            }
+        }
+        return owners;
     }
 
     /// Adds a batch of one message.

@@ -68,7 +68,8 @@ public final class MessageBatch {
     /// Whether its next arrival at a Director is counted as a duplicate already.
     boolean repeatCounted;
 
-    /// For OTLP: the time of each Device's first message in nanoseconds since the epoch. Its next has the next.
+    /// For OTLP: the time of its first message in nanoseconds since the epoch. The next ones go to the other messages
+    /// of that Device, and then Device by Device, so that a division by Device changes no time.
     public long stamp;
 
     /// No more messages than these may be added.

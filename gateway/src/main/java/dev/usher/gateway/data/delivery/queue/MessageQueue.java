@@ -314,23 +314,30 @@ public final class MessageQueue {
     /// Replaces an unconfirmed batch of one Device by one with its first `messages`, and one with the rest.
     public List<MessageBatch> split(MessageBatch batch, int messages) {
         var frames = batch.frames(origins.noteBytes());
-        var pieces = divide(batch, List.of(frames.subList(0, messages), frames.subList(messages, frames.size())));
-        pieces.getLast().stamp += messages;
-        return pieces;
+        return divide(batch, List.of(frames.subList(0, messages), frames.subList(messages, frames.size())));
     }
 
-    /// Replaces an unconfirmed batch by one for each Device that passes `apart`, and one for all others.
+    /// Replaces an unconfirmed batch by one for each Device that passes `apart`, and one for each run of others.
     public List<MessageBatch> splitByDevice(MessageBatch batch, Predicate<IpAddress> apart) {
         if (source != null || !hasSource(batch, apart)) {
             return List.of(batch);
         }
-        var groups = new LinkedHashMap<@Nullable IpAddress, List<MessageBatch.Frame>>();
+        var byDevice = new LinkedHashMap<IpAddress, List<MessageBatch.Frame>>();
         for (var frame : batch.frames(origins.noteBytes())) {
             var device = Objects.requireNonNull(origins.sourceAt(batch.bytes, frame.noteIndex()));
-            groups.computeIfAbsent(apart.test(device) ? device : null, _ -> new ArrayList<>())
-                    .add(frame);
+            byDevice.computeIfAbsent(device, _ -> new ArrayList<>()).add(frame);
         }
-        return groups.size() == 1 ? List.of(batch) : divide(batch, groups.values());
+        var groups = new ArrayList<List<MessageBatch.Frame>>();
+        boolean afterApart = true;
+        for (var device : byDevice.entrySet()) {
+            boolean isApart = apart.test(device.getKey());
+            if (isApart || afterApart) {
+                groups.add(new ArrayList<>());
+            }
+            groups.getLast().addAll(device.getValue());
+            afterApart = isApart;
+        }
+        return groups.size() == 1 ? List.of(batch) : divide(batch, groups);
     }
 
     private List<MessageBatch> divide(MessageBatch batch, Collection<List<MessageBatch.Frame>> groups) {
@@ -340,6 +347,9 @@ public final class MessageQueue {
         } catch (OutOfMemoryError error) {
             pieces.forEach(piece -> piece.bytes.release());
             throw error;
+        }
+        for (int i = 1; i < pieces.size(); i++) {
+            pieces.get(i).stamp = pieces.get(i - 1).stamp + pieces.get(i - 1).messages;
         }
         unconfirmed.replace(batch, pieces);
         pieces.forEach(piece -> callbacks.addBufferedBytes(piece.size()));

@@ -92,7 +92,15 @@ final class DatagramOrigins implements BatchOrigins {
                     run.datagrams++;
                 });
         var export = batch.export();
+        var firstStamps = new HashMap<IpAddress, Long>();
+        long nextStamp = export == null ? 0 : export.stamp();
         for (var run : runs) {
+            var source = run.origin.source();
+            if (export != null && run.earlier == 0) {
+                var last = Objects.requireNonNull(latest.get(source));
+                firstStamps.put(source, nextStamp);
+                nextStamp += last.earlier + last.datagrams;
+            }
             var payload = ByteBuffer.wrap(run.payload.toByteArray());
             queue.accept(
                     new SpoolBatch(
@@ -104,7 +112,9 @@ final class DatagramOrigins implements BatchOrigins {
                             payload,
                             export == null
                                     ? null
-                                    : new SpoolBatch.Export(export.stamp() + run.earlier, export.refused())),
+                                    : new SpoolBatch.Export(
+                                            Objects.requireNonNull(firstStamps.get(source)) + run.earlier,
+                                            export.refused())),
                     () -> {});
         }
     }

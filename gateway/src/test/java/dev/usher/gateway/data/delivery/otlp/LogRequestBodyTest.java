@@ -14,10 +14,12 @@ import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,12 +40,16 @@ class LogRequestBodyTest {
 
             var request = encode(messages, random.nextBoolean());
 
+            var indexByTime = IntStream.range(0, messages.size())
+                    .boxed()
+                    .sorted(Comparator.comparingInt(each -> each % 3))
+                    .toList();
             var found = new TreeMap<Long, ByteString>();
             for (var device : request.getResourceLogsList()) {
                 var records = device.getScopeLogs(0).getLogRecordsList();
                 assertThat(records).map(LogRecord::getObservedTimeUnixNano).isSorted();
                 for (var record : records) {
-                    long index = record.getTimeUnixNano() - STAMP;
+                    long index = indexByTime.get((int) (record.getTimeUnixNano() - STAMP));
                     assertThat(device.getResource().getAttributes(2).getValue().getStringValue())
                             .isEqualTo("0.0.0." + index % 3);
                     assertThat(record.getAttributesCount())

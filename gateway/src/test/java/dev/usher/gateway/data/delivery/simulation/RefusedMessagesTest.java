@@ -191,6 +191,21 @@ class RefusedMessagesTest {
         assertThat(new BrokenRule(method, result).failureOf(getClass(), test)).isInstanceOf(AssertionError.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, ScriptedExports.LARGE_SPOOL})
+    void datagramsOfSeveralDevicesInOneBatchKeepTheirTimes(int spoolBytes) {
+        var run = new ScriptedExports(UDP_TO_TCP, spoolBytes, 1);
+        run.world.sourcesMix = true;
+        run.refuseBadWith(403);
+        run.sendFor(2, 3, 25);
+
+        run.bad.add(run.send(0, 100).get(60));
+        run.sendFor(10, 3, 25);
+
+        run.assertValidArrivedOnceInOrder();
+        assertThat(run.stamps.values()).doesNotHaveDuplicates();
+    }
+
     @Test
     void aFailingDiskCostsNothingThatIsAside() {
         var run = withSpool(TCP, 1);

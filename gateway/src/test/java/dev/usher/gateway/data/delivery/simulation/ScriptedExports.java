@@ -43,7 +43,9 @@ final class ScriptedExports {
 
     private final Map<MessageAudit.Message, Long> receivedMillis = new HashMap<>();
     private final Map<MessageAudit.Message, Long> storedMillis = new HashMap<>();
-    private final Map<MessageAudit.Message, Long> stamps = new HashMap<>();
+
+    /// A message that comes again with another one fails the test.
+    final Map<MessageAudit.Message, Long> stamps = new HashMap<>();
 
     record Export(long millis, List<MessageAudit.Message> messages, int status) {}
 
