@@ -92,12 +92,16 @@ class StreamMovingIT {
         var two = streaming("two", "text/event-stream");
         try (var gateway = TestGatewayOptions.with(one, two).start()) {
             gateway.setHealth(two, DirectorHealth.DOWN);
-            try (var staying = open(gateway, "GET", "/events");
-                    var moving = open(gateway, "GET", "/events")) {
+            try (var first = open(gateway, "GET", "/events");
+                    var second = open(RawClient.connectFrom("127.0.0.2", gateway.port()), "GET", "/events")) {
                 gateway.setHealth(two, DirectorHealth.UP);
 
                 gateway.dataPlane().rebalancer().request(SampleClusters.EU_WEST);
 
+                // Either may move: that depends on the event loops that they have got.
+                boolean secondMoves = gateway.logEntry(0).source().toString().equals("127.0.0.2");
+                var moving = secondMoves ? second : first;
+                var staying = secondMoves ? first : second;
                 assertThat(moving.read(5)).isEqualTo("0\r\n\r\n");
                 assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.REBALANCED);
                 // Asking does not use the target up.
@@ -132,7 +136,10 @@ class StreamMovingIT {
     }
 
     private static RawClient open(TestGateway gateway, String method, String path) throws IOException {
-        var client = RawClient.connect(gateway.port());
+        return open(RawClient.connect(gateway.port()), method, path);
+    }
+
+    private static RawClient open(RawClient client, String method, String path) throws IOException {
         client.send(method + " " + path + " HTTP/1.1\r\nHost: a\r\n\r\n").reply(true);
         return client;
     }
