@@ -15,6 +15,8 @@ enum PairedRow {
     SILENT_DEVICES(1, (folder, _) -> new PairedSilence(DeviceDirectors.start(folder), 5000)),
     SYSLOG_LF(300_000, devices(Kind.LF)),
     SYSLOG_OCTET(300_000, devices(Kind.OCTET_COUNTED)),
+    SYSLOG_OTLP(100_000, (_, _) -> new PairedOtlpTraffic(false)),
+    SPOOL_OTLP(100_000, (_, _) -> new PairedOtlpTraffic(true)),
     SPOOL_HEALTHY(300_000, devices(Kind.HEALTHY_SPOOL)),
     SPOOL_OUTAGE(50_000, devices(Kind.OUTAGE)),
     UDP_EQUAL(30_000, devices(Kind.EQUAL_DATAGRAMS)),

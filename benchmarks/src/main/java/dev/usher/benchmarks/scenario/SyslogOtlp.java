@@ -11,18 +11,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /// Runs the scenario `syslog-otlp`: what a gateway needs to send syslog on as OTLP logs. *Confined to one thread.*
 public final class SyslogOtlp {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-    private static final int POLLS_MAX = 24_000;
+
     private static final List<Row> ROWS = List.of(
             new Row("4 connections, near Director", StreamLoad.CONNECTIONS, Duration.ZERO, "-XX:MaxRAM=1g"),
             new Row("1 connection, Director 20 ms away, 256 MiB", 1, Duration.ofMillis(20), "-XX:MaxRAM=256m"),
@@ -50,12 +46,10 @@ public final class SyslogOtlp {
 
     private final StreamLoad load;
     private final SpanSinks sink;
-    private final int port;
 
-    private SyslogOtlp(Row row, Vertx vertx) throws IOException {
+    private SyslogOtlp(Row row, Vertx vertx) {
         load = new StreamLoad(false, row.connections);
         sink = new SpanSinks(vertx, row.paced ? 4 : 1, row.delay);
-        port = HeldPorts.reserve(1).getFirst();
     }
 
     /// Takes the [Options] from `benchmarks/bin/syslog-otlp`.
@@ -108,59 +102,25 @@ public final class SyslogOtlp {
         var warmUps = Math.ceilDiv(length.warmUpSeconds(), length.windowSeconds());
         var rounds = new ArrayList<Round>();
         try (var temporary = TemporaryDirectory.create("syslog-otlp");
-                var gateway = ChildProcess.start(
-                        temporary.folder(),
-                        Candidate.USHER,
-                        CoreAssignment.PROXY,
-                        command(row, options.home(), temporary.folder()))) {
-            awaitListener(gateway);
+                var gateway = OtlpGateway.start(options.home(), temporary.folder(), sink, row.memory, row.spool)) {
             while (rounds.size() < warmUps + length.rounds()) {
-                rounds.add(round(row, gateway, Duration.ofSeconds(length.windowSeconds())));
+                rounds.add(round(row, gateway.process(), gateway.port(), Duration.ofSeconds(length.windowSeconds())));
             }
         }
         return rounds.subList(warmUps, rounds.size());
     }
 
-    private List<String> command(Row row, Path home, Path folder) throws IOException {
-        var command = new ArrayList<>(List.of(
-                "env",
-                "JDK_JAVA_OPTIONS=" + row.memory,
-                home.resolve("gateway/bin/usher").toString(),
-                "gateway",
-                "--listen=127.0.0.1:" + port,
-                "--admin=" + HeldPorts.reserve(1).getFirst(),
-                "--protocol=syslog",
-                "--director-protocol=otlp_http",
-                "--to=" + sink.ports().stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(","))));
-        if (row.spool) {
-            command.add("--spool=" + folder.resolve("spool"));
-        }
-        return command;
-    }
-
-    private void awaitListener(ChildProcess gateway) throws IOException, InterruptedException {
-        for (var poll = 0; poll < POLLS_MAX; poll++) {
-            try {
-                load.send(port, Duration.ZERO);
-                return;
-            } catch (ConnectException _) {
-                gateway.requireRunning();
-                Thread.sleep(POLL_INTERVAL);
-            }
-        }
-        throw new IllegalStateException("port " + port + ": closed (expected: a listener)");
-    }
-
-    private Round round(Row row, ChildProcess gateway, Duration window) throws IOException, InterruptedException {
+    private Round round(Row row, ChildProcess gateway, int port, Duration window)
+            throws IOException, InterruptedException {
         var meter = CpuMeter.start(gateway.pid());
         var start = Ticker.system().nanos();
         var sent = row.paced
                 ? PacedDevices.send(port, window)
                 : Math.round(load.send(port, window) / load.bytesPerMessage());
         var arrived = 0L;
-        for (var poll = 0; poll < POLLS_MAX && arrived < sent; poll++) {
+        for (var poll = 0; poll < OtlpGateway.POLLS_MAX && arrived < sent; poll++) {
             gateway.requireRunning();
-            Thread.sleep(POLL_INTERVAL);
+            Thread.sleep(OtlpGateway.POLL_INTERVAL);
             arrived += sink.takeCount();
         }
         if (arrived != sent) {

@@ -52,14 +52,15 @@ class ScenariosIT {
     }
 
     @Test
-    void pairedDeliversTheDatagramsOfManySourcesThroughBothGateways() throws IOException, InterruptedException {
+    void pairedDeliversDatagramsAndExportsThroughBothGateways() throws IOException, InterruptedException {
         var home = PROJECT_DIRECTORY.toString();
 
-        assertThat(Paired.run(
-                        PairedOptions.parse(home, home, "--quick", "--only", "udp-sources", "--out", out.toString())))
+        assertThat(Paired.run(PairedOptions.parse(
+                        home, home, "--quick", "--only", "udp-sources,spool-otlp", "--out", out.toString())))
                 .isTrue();
 
-        assertThat(Files.readString(out.resolve("paired.md"))).contains("| udp-sources | 2,000 |");
+        assertThat(Files.readString(out.resolve("paired.md")))
+                .contains("| udp-sources | 2,000 |", "| spool-otlp | 10,000 |");
     }
 
     @Test
