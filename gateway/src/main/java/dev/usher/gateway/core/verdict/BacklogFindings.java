@@ -122,20 +122,23 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
                 new Finding.Circumstances(false, null, answers.quote()));
     }
 
-    /// The latest one, unless it has ended and a Director has since taken messages or stopped answering.
+    /// The latest one, unless it has ended and a Director has since taken messages or stopped answering. A single
+    /// Device is tried seldom, and what others deliver meanwhile says nothing of it.
     private @Nullable Trouble failedExport() {
-        boolean outdated = false;
+        boolean unanswered = false;
+        boolean delivered = false;
         for (var step : listener.steps().reversed()) {
             var failed = step.troubles().keySet().stream()
                     .filter(listener::repeats)
                     .max(Comparator.comparing(Trouble::code))
                     .orElse(null);
             if (failed != null) {
-                return outdated && new TroubleCourse(failed, listener.steps()).hasEnded(Trouble.Occurrences::all)
-                        ? null
-                        : failed;
+                var course = new TroubleCourse(failed, listener.steps());
+                boolean outdated = unanswered || delivered && course.refusedDevice() == null;
+                return outdated && course.hasEnded(Trouble.Occurrences::all) ? null : failed;
             }
-            outdated |= step.obstacle() != null || step.flow().delivered().count() > 0;
+            unanswered |= step.obstacle() != null;
+            delivered |= step.flow().delivered().count() > 0;
         }
         return null;
     }

@@ -100,6 +100,19 @@ class TrafficVerdictTest {
     }
 
     @Test
+    void aThrottledDeviceStaysNamedBetweenItsTries() {
+        figures.delivers(40, 3).refusesDevice(new Trouble(false, "status_429", TrafficUnit.REQUESTS, null), 30);
+
+        for (int step = 1; step <= 15; step++) {
+            figures.spools(SpoolBacklog.State.HOLDING, 4000L * step, 30);
+        }
+
+        assertThat(first(UP).state()).isEqualTo(State.SPOOLING);
+        assertThat(first(UP).subject().sender()).isEqualTo("0.0.0.7");
+        assertThat(first(UP).text()).contains("429");
+    }
+
+    @Test
     void onlyDirectorsThatFailedNeedSomebody() {
         figures.delivers(40, 1);
         var up = director("a", null);
