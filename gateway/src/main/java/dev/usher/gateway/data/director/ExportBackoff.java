@@ -23,6 +23,7 @@ public final class ExportBackoff {
     private final SequencedMap<Object, Refused> devices = new LinkedHashMap<>();
 
     private int refusalsInARow;
+    private String lastAnswer = "";
     private int pauses;
     private long outageNanos;
     private long pauseEndNanos;
@@ -40,7 +41,8 @@ public final class ExportBackoff {
     }
 
     /// Notes a refusal that may be part of an outage.
-    public synchronized void onRefused(long nowNanos) {
+    public synchronized void onRefused(String answer, long nowNanos) {
+        lastAnswer = answer;
         refusalsInARow = Math.min(refusalsInARow + 1, REFUSALS_OF_OUTAGE);
         if (refusalsInARow < REFUSALS_OF_OUTAGE || isPaused(nowNanos)) {
             return;
@@ -59,6 +61,11 @@ public final class ExportBackoff {
 
     public synchronized boolean isPaused(long nowNanos) {
         return pauses > 0 && nowNanos - pauseEndNanos < 0;
+    }
+
+    /// Whether `answer` is that of an outage, and so says nothing of its request.
+    public synchronized boolean refusesAllWith(String answer, long nowNanos) {
+        return isPaused(nowNanos) && answer.equals(lastAnswer);
     }
 
     /// For how long it has refused everything; negative if it does not.

@@ -81,7 +81,8 @@ final class DeviceRequests extends RequestSequence {
         search.onFirstMessage(firstStamp);
         var step = search.onRefused(refusal, nowNanos);
         // A search among what is aside is not worth its requests during an outage.
-        boolean futile = devices.isRetry() && !answer.throttles() && history.backoff.isPaused(nowNanos);
+        boolean futile =
+                devices.isRetry() && !answer.throttles() && history.backoff.refusesAllWith(answer.code(), nowNanos);
         switch (futile || devices.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
             case CONTINUE -> history.backoff.forget(key);
             case WAIT -> delay(refusal);
@@ -105,7 +106,7 @@ final class DeviceRequests extends RequestSequence {
         }
         history.backoff.delay(key, answer.waitNanos(nanos, WAIT_MAX), nowNanos);
         if (!devices.isRetry()) {
-            history.backoff.onRefused(nowNanos);
+            history.backoff.onRefused(answer.code(), nowNanos);
         }
     }
 
@@ -128,7 +129,7 @@ final class DeviceRequests extends RequestSequence {
         });
     }
 
-    /// A message that is still on disk goes as a copy, and again in its turn.
+    /// Probes with the Device's newest message. If that is still on disk, it goes as a copy, and again in its turn.
     private void probeWithNewest(RefusalSearch search, RefusalSearch.Refusal refusal) {
         if (!search.probesWithNewest(history, callbacks.nowNanos())) {
             return;
@@ -136,7 +137,8 @@ final class DeviceRequests extends RequestSequence {
         var newest = devices.hasMore() && devices.replayed != null ? devices.replayed.newest() : null;
         var export = newest == null || !newest.origin().source().equals(device) ? null : newest.export();
         boolean far = export != null && export.stamp() - firstStamp > SPAN_NANOS_MAX;
-        // A far one costs all between them at Loki, and a Director that is recovering could take it by chance.
+        // Once Loki has a much newer message, it refuses the older ones for good. So the last message of this export
+        // is tried first, and a Director that may be recovering gets no such probe.
         boolean risky = far && (refusal.answer().blamesDirector() || share.isCutShort);
         if (!later.items().isEmpty() && (export == null || far)) {
             var last = later.keep(later.messages() - 1);

@@ -42,7 +42,7 @@ final class SharedRequests extends RequestSequence {
         }
         if (merged == null || merged.reports(this)) {
             history.onSharedRefusal(sent.nanos());
-            history.backoff.onRefused(nowNanos);
+            history.backoff.onRefused(answer.code(), nowNanos);
         }
         long waitNanos = answer.waitNanos(
                 answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,

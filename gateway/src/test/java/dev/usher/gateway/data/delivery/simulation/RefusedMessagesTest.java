@@ -105,6 +105,24 @@ class RefusedMessagesTest {
         assertThat(run.ledger().spooled()).isEqualTo(100);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {60, 70, 80})
+    void aThrottledDeviceAtAQuietDirectorKeepsNoRetryFromItsSearch(int startSecond) {
+        var run = withSpool(TCP, 1);
+        run.status = messages -> messages.stream().anyMatch(each -> each.device == 1)
+                ? 429
+                : messages.stream().anyMatch(run.bad::contains) ? 403 : 200;
+        var sent = run.send(0, 11);
+        run.bad.addAll(sent.subList(0, 10));
+        run.pass(startSecond);
+        run.send(1, 1);
+        run.bad.retainAll(List.of(sent.getFirst()));
+
+        run.pass(300);
+
+        assertThat(run.stored).containsExactlyInAnyOrderElementsOf(sent.subList(1, 11));
+    }
+
     @Test
     void requestsThatAreThrottledForTheirSizeAreDivided() {
         var run = withSpool(TCP, 1);
