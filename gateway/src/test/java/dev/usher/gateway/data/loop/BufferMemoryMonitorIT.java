@@ -48,7 +48,7 @@ class BufferMemoryMonitorIT {
             for (int i = 0; i < CLIENTS; i++) {
                 var client = RawClient.connect(gateway.port());
                 clients.add(client);
-                uploads.add(Thread.ofVirtual().start(() -> upload(client)));
+                uploads.add(Thread.ofVirtual().start(() -> upload(client, BODY_BYTES)));
             }
             ConnectionFaults.await(
                     "memory is short",
@@ -74,10 +74,31 @@ class BufferMemoryMonitorIT {
         }
     }
 
-    private static void upload(RawClient client) {
+    @Test
+    void anUploadThatIsCutForItsMemoryIsNoFailureOfItsDirector() throws Exception {
+        try (var gateway = TestGatewayOptions.with(slow).bufferBytes(64 << 20).start();
+                var client = RawClient.connect(gateway.port())) {
+            Thread.ofVirtual().start(() -> upload(client, Integer.MAX_VALUE / 2));
+            ConnectionFaults.await(
+                    "the upload is admitted", () -> !slow.connections().isEmpty());
+
+            gateway.dataPlane()
+                    .eventLoops()
+                    .collect(state -> state.condition.memory, (one, _) -> one)
+                    .join()
+                    .addPendingBytes(64 << 20);
+
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.OVERLOADED);
+            assertThat(gateway.logEntry(0).detail()).contains("stopped reading the request");
+            assertThat(gateway.directorState(slow).failures()).isZero();
+            released.countDown();
+        }
+    }
+
+    private static void upload(RawClient client, int bytes) {
         try {
-            client.send("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: " + BODY_BYTES + "\r\n\r\n");
-            for (int sent = 0; sent < BODY_BYTES; sent += BLOCK.length) {
+            client.send("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: " + bytes + "\r\n\r\n");
+            for (int sent = 0; sent < bytes; sent += BLOCK.length) {
                 client.socket().getOutputStream().write(BLOCK);
             }
             client.reply();

@@ -371,6 +371,8 @@ public abstract class RelayedExchange {
             reject(RejectionCause.JWT_UNCHECKED, "the JWT was not checked in time");
         } else if (throttled && !noResponse) {
             reject(RejectionCause.RATE_LIMITED, "paused too long by bytes_per_second of the token");
+        } else if (cause == RejectionCause.OVERLOADED && heldBack && !responseStarted()) {
+            reject(cause, "the Director stopped reading the request while memory was short");
         } else if (noResponse || heldBack && !responseStarted()) {
             summary.detail = noResponse ? "no response in time" : "stopped reading the request";
             reportFailure(summary.detail);
