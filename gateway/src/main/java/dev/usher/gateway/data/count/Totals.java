@@ -76,11 +76,13 @@ public final class Totals {
             long neverSent = of(Count.DROPPED_FROM_MEMORY) + of(Count.DAMAGED);
             // A replay reports its losses a moment before the spool lets the messages go.
             long doubted = Math.min(lost() - neverSent, atDirectors);
+            // It can also give up messages that a failing disk has yet to take.
+            long givenUpUnwritten = Math.max(0, -inSpool());
             return new LedgerBalance(
                     of(Count.RECEIVED) + of(Count.ADOPTED),
                     atDirectors - doubted,
-                    of(Count.RECEIVED) - settled - of(Count.SPOOLED) - of(Count.DROPPED_FROM_MEMORY),
-                    inSpool(),
+                    of(Count.RECEIVED) - settled - of(Count.SPOOLED) - of(Count.DROPPED_FROM_MEMORY) - givenUpUnwritten,
+                    inSpool() + givenUpUnwritten,
                     neverSent + doubted,
                     of(Count.ADOPTED),
                     Math.min(doubted, of(Count.POSSIBLY_LOST)));
