@@ -64,8 +64,8 @@ public final class ExportBackoff {
     }
 
     /// Whether `answer` is that of an outage, and so says nothing of its request.
-    public synchronized boolean refusesAllWith(String answer, long nowNanos) {
-        return isPaused(nowNanos) && answer.equals(lastAnswer);
+    public synchronized boolean refusesAllWith(String answer) {
+        return pauses > 0 && answer.equals(lastAnswer);
     }
 
     /// For how long it has refused everything; negative if it does not.

@@ -23,6 +23,7 @@ public final class ExportHistory {
     private static final long SHORTAGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
     public final ExportBackoff backoff = new ExportBackoff();
+    public final ExportOverload overload = new ExportOverload();
 
     /// For the requests in flight that single Devices have to themselves.
     public final Semaphore ownRequests = new Semaphore(64);

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.replay.Replay;
+import dev.usher.gateway.data.delivery.replay.ReplayEnvironment;
 import dev.usher.gateway.data.delivery.replay.SpoolReader;
 import dev.usher.gateway.data.delivery.replay.SyslogReplay;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -17,7 +18,7 @@ import dev.usher.gateway.data.relay.syslog.SyslogUpstream;
 import java.util.Objects;
 
 /// Gives a [SyslogReplay] what it needs of the gateway. *Confined to one event loop.*
-record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state) implements SyslogReplay.Environment {
+record SyslogReplayEnvironment(ListenerContext listener, EventLoopState state) implements ReplayEnvironment {
     Replay newReplay(SpoolReader reader) {
         var protocol = listener.settings().protocol();
         return new SyslogReplay(

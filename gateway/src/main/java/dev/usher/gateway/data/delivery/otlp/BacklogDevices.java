@@ -8,6 +8,7 @@ import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,6 +77,15 @@ final class BacklogDevices {
                         || Objects.requireNonNull(replayed).acceptedDevices().contains(device));
     }
 
+    boolean sharesAt(EndpointHealth endpoint, IpAddress device, long nowNanos) {
+        return mayShare(device, nowNanos)
+                || endpoint.exports.overload.isPresent(nowNanos) && mayShareUnderOverload(device, nowNanos);
+    }
+
+    boolean mayShareUnderOverload(IpAddress device, long nowNanos) {
+        return !isRetry() && accepted.mayShareUnderOverload(device, nowNanos);
+    }
+
     private boolean tracksReplay() {
         return replayed != null && replayed.acceptedDevices().size() < AcceptedDevices.DEVICES_MAX;
     }
@@ -86,7 +96,7 @@ final class BacklogDevices {
     }
 
     boolean isHeldBack(IpAddress device, EndpointHealth endpoint, long nowNanos) {
-        return !mayShare(device, nowNanos)
+        return !sharesAt(endpoint, device, nowNanos)
                 && !isLastTry()
                 && endpoint.exports.backoff.holdsBack(keyOf(device), nowNanos);
     }
@@ -108,11 +118,19 @@ final class BacklogDevices {
         searches.remove(device);
         sharedRefusals.remove(device);
         if (!isRetry()) {
-            accepted.onAnswered(device, true, nowNanos);
+            accepted.onAccepted(device, true, nowNanos);
         }
         if (tracksReplay()) {
             Objects.requireNonNull(replayed).acceptedDevices().add(device);
         }
+    }
+
+    /// Ends the search. The Device still needs a request of its own when the overload is over.
+    void onAcceptedUnderOverload(IpAddress device, long nowNanos) {
+        searches.remove(device);
+        sharedRefusals.remove(device);
+        accepted.onAccepted(device, false, nowNanos);
+        firstRefusalNanos = searches.isEmpty() ? null : firstRefusalNanos;
     }
 
     void onRefusedWithOthers(IpAddress device, EndpointHealth endpoint, long sentNanos) {
@@ -133,10 +151,10 @@ final class BacklogDevices {
                 : endpoint.exports.backoff.refusedSince(keyOf(device), nowNanos);
     }
 
-    void onRefused(IpAddress device, long nowNanos) {
+    void onRefused(IpAddress device, ExportHistory director, LogExporter.Answer answer, long nowNanos) {
         onDelayed(nowNanos);
         if (!isRetry()) {
-            accepted.onAnswered(device, false, nowNanos);
+            accepted.onRefused(device, answer, director.overload.isPresent(nowNanos), nowNanos);
         }
         if (tracksReplay()) {
             Objects.requireNonNull(replayed).acceptedDevices().remove(device);

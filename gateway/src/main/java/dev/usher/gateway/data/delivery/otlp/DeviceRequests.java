@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.ExportBackoff;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /// Sends the batches of one Device alone, and takes one step of its [RefusalSearch]. *Confined to one event loop.*
 final class DeviceRequests extends RequestSequence {
@@ -12,6 +13,8 @@ final class DeviceRequests extends RequestSequence {
 
     /// Loki refuses for good what is an hour behind a message that it has, so a request spans much less.
     static final long SPAN_NANOS_MAX = Duration.ofMinutes(20).toNanos();
+
+    private static final long OUTAGE_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ShareProgress share;
     private final BacklogDevices devices;
@@ -22,6 +25,8 @@ final class DeviceRequests extends RequestSequence {
 
     /// What follows `part` in this export.
     private ExportPart later = new ExportPart();
+
+    private boolean triesWhole;
 
     DeviceRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
         super(all, callbacks, target);
@@ -40,7 +45,10 @@ final class DeviceRequests extends RequestSequence {
         int limit = history.backoff.onTry(key) ? 1 : Integer.MAX_VALUE;
         if (search != null) {
             search.onFirstMessage(firstStamp);
-            limit = Math.min(limit, search.nextMessages(history, callbacks.nowNanos()));
+            triesWhole = search.triesWhole(history, callbacks.nowNanos());
+            limit = triesWhole
+                    ? Integer.MAX_VALUE
+                    : Math.min(limit, search.nextMessages(history, callbacks.nowNanos()));
         }
         later = part.keep(devices.isLastTry() || devices.backlog.canSpool().getAsBoolean() ? Integer.MAX_VALUE : limit);
         boolean whole = later.items().isEmpty() && !share.isCutShort;
@@ -49,6 +57,11 @@ final class DeviceRequests extends RequestSequence {
             later = rest;
         });
         send(part, body, () -> onAccepted(whole), this::onRefused);
+    }
+
+    @Override
+    Stream<IpAddress> firstDevices(ShareProgress own) {
+        return Stream.of(device);
     }
 
     private void onAccepted(boolean whole) {
@@ -68,22 +81,33 @@ final class DeviceRequests extends RequestSequence {
         if (answer.outcome() == ExchangeOutcome.TOO_LARGE && part.messages() > 1) {
             history.onTooLarge(sent.bytes(), nowNanos);
         }
-        devices.onRefused(device, nowNanos);
+        long sinceNanos = devices.refusedSince(device, endpoint, nowNanos);
+        boolean overloaded = answer.isUnavailable()
+                && history.hasAcceptedSince(sinceNanos)
+                && devices.mayShareUnderOverload(device, nowNanos);
+        if (overloaded) {
+            history.overload.onSign(nowNanos);
+        }
+        devices.onRefused(device, history, answer, nowNanos);
         boolean hasMore = !later.items().isEmpty() || devices.hasMore();
-        var refusal = new RefusalSearch.Refusal(
-                history, answer, part.messages(), hasMore, devices.refusedSince(device, endpoint, nowNanos));
-        if (devices.backlog.canSpool().getAsBoolean()) {
+        var refusal = new RefusalSearch.Refusal(history, answer, part.messages(), hasMore, sinceNanos);
+        if (overloaded || devices.backlog.canSpool().getAsBoolean()) {
             delay(refusal);
             return;
         }
         boolean isNew = !devices.isSuspect(device);
         var search = devices.beginSearch(device, nowNanos);
         search.onFirstMessage(firstStamp);
-        var step = search.onRefused(refusal, nowNanos);
-        // A search among what is aside is not worth its requests during an outage.
-        boolean futile =
-                devices.isRetry() && !answer.throttles() && history.backoff.refusesAllWith(answer.code(), nowNanos);
-        switch (futile || devices.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
+        if (devices.isRetry()
+                && !devices.isLastTry()
+                && !answer.throttles()
+                && history.backoff.refusesAllWith(answer.code())) {
+            // A search is futile here. It goes on at another Director, or with the next retry.
+            history.backoff.delay(key, OUTAGE_WAIT_NANOS, nowNanos);
+            return;
+        }
+        var step = triesWhole && part.messages() > 1 ? search.onWholeRefused() : search.onRefused(refusal, nowNanos);
+        switch (devices.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
             case CONTINUE -> history.backoff.forget(key);
             case WAIT -> delay(refusal);
             case PROBE -> probe(search, refusal);

@@ -89,7 +89,7 @@ final class LogExport {
             Objects.requireNonNull(timer).cancel();
             sequences = 1;
             send(merged);
-            shares.keySet().forEach(ShareProgress::endIfIdle);
+            shares.keySet().forEach(ShareProgress::returnUnused);
             shares.clear();
             onSequenceEnded();
         }
@@ -102,7 +102,7 @@ final class LogExport {
         var shared = new ExportPart();
         var alone = new ArrayList<ExportPart>();
         try {
-            shares.forEach((share, all) -> alone.addAll(divide(share.devices, all, shared)));
+            shares.forEach((share, all) -> alone.addAll(divide(share, all, shared)));
         } catch (RuntimeException | OutOfMemoryError error) {
             var cause = callbacks.onInternalError(error);
             shares.keySet().forEach(share -> share.failure = "its export ended with " + cause.code());
@@ -126,11 +126,12 @@ final class LogExport {
     }
 
     /// Returns a part for each Device that goes alone now, and adds those that need not to `shared`.
-    private Collection<ExportPart> divide(BacklogDevices devices, ExportPart all, ExportPart shared) {
+    private Collection<ExportPart> divide(ShareProgress share, ExportPart all, ExportPart shared) {
+        var devices = share.devices;
         long nowNanos = callbacks.nowNanos();
         // Each is asked once, as another event loop may change the answer.
         var known = new HashMap<IpAddress, Boolean>();
-        Function<IpAddress, Boolean> ask = device -> !devices.mayShare(device, nowNanos);
+        Function<IpAddress, Boolean> ask = device -> !devices.sharesAt(endpoint, device, nowNanos);
         Predicate<IpAddress> apart = device -> known.computeIfAbsent(device, ask);
         var alone = new LinkedHashMap<IpAddress, ExportPart>();
         for (var item : all.items()) {
@@ -139,6 +140,7 @@ final class LogExport {
                 (apart.test(device) ? alone.computeIfAbsent(device, _ -> new ExportPart()) : shared).add(piece);
             }
         }
+        share.hasDevicesApart = !alone.isEmpty() && known.size() > 1;
         alone.keySet().removeIf(device -> devices.isHeldBack(device, endpoint, nowNanos));
         return alone.values();
     }

@@ -65,6 +65,14 @@ public interface LogExporter {
             return outcome == ExchangeOutcome.THROTTLED || blamesDirector() && waitMillis >= 0;
         }
 
+        /// Whether it is 502, 503 or 504, by which OTLP asks to try again later.
+        boolean isUnavailable() {
+            return switch (outcome) {
+                case UNAVAILABLE, BUSY, FAILED, FAILED_FOR_NOW -> true;
+                default -> false;
+            };
+        }
+
         boolean blamesDirector() {
             return outcome.fault == ExchangeOutcome.Fault.DIRECTOR;
         }

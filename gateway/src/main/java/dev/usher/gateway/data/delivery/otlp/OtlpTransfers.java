@@ -83,7 +83,9 @@ public final class OtlpTransfers implements Transfers {
     }
 
     private boolean isHeldBackAt(EndpointHealth endpoint) {
-        return device != null && devices.isHeldBack(device, endpoint, callbacks.nowNanos());
+        long nowNanos = callbacks.nowNanos();
+        return endpoint.exports.overload.isPaused(nowNanos)
+                || device != null && devices.isHeldBack(device, endpoint, nowNanos);
     }
 
     @Override
@@ -123,7 +125,9 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean admitsNext(long nowNanos) {
         var current = Objects.requireNonNull(share);
-        var search = device == null ? null : devices.search(device);
+        var search = device == null || devices.sharesAt(current.endpoint(), device, nowNanos)
+                ? null
+                : devices.search(device);
         if (search != null
                 && !search.needsProbes()
                 && !devices.isLastTry()

@@ -59,6 +59,7 @@ final class RefusalSearch {
     private @Nullable Long acceptedNanos;
     private @Nullable Long firstAsideNanos;
     private boolean throttled;
+    private boolean wholeIsNext;
     private boolean nearEndOfRow;
     private int refusals;
     private int asideInARow;
@@ -106,7 +107,8 @@ final class RefusalSearch {
 
     /// The most messages in the next request.
     int nextMessages(ExportHistory director, long nowNanos) {
-        if (isOverdue(director, nowNanos) && !throttled && acceptsSince(deviceRefused, director, nowNanos)) {
+        if (triesWhole(director, nowNanos)
+                || isOverdue(director, nowNanos) && !throttled && acceptsSince(deviceRefused, director, nowNanos)) {
             return LIMIT_MAX;
         }
         if (asideInARow > 0) {
@@ -114,6 +116,16 @@ final class RefusalSearch {
         }
         boolean untried = limit == LIMIT_MAX || !deviceRefused.containsKey(director);
         return aloneNanos == null && (untried || acceptsSince(deviceRefused, director, nowNanos)) ? limit : 1;
+    }
+
+    /// A Director that lacks room may count requests, so every second one has all messages.
+    boolean triesWhole(ExportHistory director, long nowNanos) {
+        return wholeIsNext && asideInARow == 0 && director.overload.hadRoomAgain(nowNanos);
+    }
+
+    Step onWholeRefused() {
+        wholeIsNext = false;
+        return Step.WAIT;
     }
 
     /// Whether the next export needs messages from which to choose a probe.
@@ -146,7 +158,10 @@ final class RefusalSearch {
             deviceRefused.put(refusal.director, nowNanos);
             firstRefused.remove(refusal.director);
         }
-        throttled = refusal.answer.throttles();
+        // Where room is scarce, what other Devices have got through is no evidence either.
+        throttled = refusal.answer.throttles()
+                || refusal.answer.isUnavailable() && refusal.director.overload.hadRoomAgain(nowNanos);
+        wholeIsNext = refusal.answer.blamesDirector();
         suspects = refusal.messages;
         last = refusal;
         if (refusal.messages == 1) {
@@ -199,7 +214,9 @@ final class RefusalSearch {
 
     private boolean hasLasted(Refusal refusal, long aloneForNanos, long nowNanos) {
         if (throttled) {
-            return Math.max(aloneForNanos, nowNanos - refusal.sinceNanos) >= LASTING_LONG_NANOS || probes > 0;
+            return Math.max(aloneForNanos, nowNanos - refusal.sinceNanos) >= LASTING_LONG_NANOS
+                    || probes > 0
+                    || asideLevel > 0;
         }
         if (refusal.director.isErratic(nowNanos)) {
             return aloneForNanos >= LASTING_LONG_NANOS;
@@ -235,11 +252,8 @@ final class RefusalSearch {
     }
 
     void onAccepted(ExportHistory director, int messages, long nowNanos) {
-        if (last != null && messages >= last.messages && !throttled) {
-            firstAsideNanos = null;
-            if (last.director.equals(director) || aloneNanos != null && firstRefused.containsKey(director)) {
-                director.onErratic(nowNanos);
-            }
+        if (last != null && messages >= last.messages) {
+            onRefusedAccepted(director, last, nowNanos);
         }
         acceptedNanos = nowNanos;
         suspects = Math.max(0, suspects - messages);
@@ -247,6 +261,18 @@ final class RefusalSearch {
         asideInARow = 0;
         nearEndOfRow = false;
         forgetFirst();
+    }
+
+    private void onRefusedAccepted(ExportHistory director, Refusal refusal, long nowNanos) {
+        firstAsideNanos = throttled ? firstAsideNanos : null;
+        if (refusal.director.equals(director) || aloneNanos != null && firstRefused.containsKey(director)) {
+            if (refusal.answer.blamesDirector()) {
+                director.overload.onRoomAgain(nowNanos);
+            }
+            if (!refusal.answer.throttles()) {
+                director.onErratic(nowNanos);
+            }
+        }
     }
 
     void onSetAside(Refusal refusal, long nowNanos) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Sends some batches of a [LogExport], one request at a time, and counts what becomes of them. A subclass says what
@@ -54,6 +55,9 @@ abstract class RequestSequence {
 
     /// Sends the first request.
     abstract void begin();
+
+    /// The first Device of each batch of `share` that it still needs. No Device of a share is in two sequences.
+    abstract Stream<IpAddress> firstDevices(ShareProgress share);
 
     final void start(Runnable whenEnded) {
         onEnded = whenEnded;
@@ -129,6 +133,7 @@ abstract class RequestSequence {
                     cause(answer.code(), answer), target.suspect() ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
+
             onRefused.accept(sent, answer);
         } else {
             fail(answer.code());
@@ -187,7 +192,7 @@ abstract class RequestSequence {
             onEnded.run();
             for (var share : shares) {
                 share.sequences.remove(this);
-                share.endIfIdle();
+                share.returnUnused();
             }
         }
     }

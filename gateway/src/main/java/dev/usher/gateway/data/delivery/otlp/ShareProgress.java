@@ -4,6 +4,7 @@ import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// How far the batches of one [ExportShare] have come. *Confined to one event loop.*
@@ -19,6 +20,9 @@ final class ShareProgress {
     int openBatches;
 
     boolean wasSent;
+
+    /// Whether Devices share the backlog, and some of them need requests of their own.
+    boolean hasDevicesApart;
 
     /// Whether the share has left out batches that its Device's search does not need yet.
     boolean isCutShort;
@@ -43,11 +47,20 @@ final class ShareProgress {
         return !left && state == Transfer.State.UNDER_WAY;
     }
 
-    void endIfIdle() {
-        if (sequences.isEmpty() && isOpen()) {
+    /// Gives the backlog what no sequence will send, so that the slow answer for one Device keeps no other from the
+    /// spool. Ends the share if no sequence is left.
+    void returnUnused() {
+        if (!isOpen()) {
+            return;
+        }
+        if (sequences.isEmpty()) {
             var unfinished = failure == null ? Transfer.State.RETURNED : Transfer.State.FAILED;
             state = openBatches == 0 ? Transfer.State.CONFIRMED : unfinished;
             onEnded.run();
+        } else if (hasDevicesApart) {
+            var inUse =
+                    sequences.stream().flatMap(each -> each.firstDevices(this)).collect(Collectors.toSet());
+            queue.takeBack(batch -> !inUse.contains(queue.sourceOf(batch, 0)));
         }
     }
 }

@@ -10,12 +10,24 @@ import org.jspecify.annotations.Nullable;
 final class BacklogBarrier {
     private SpoolQueue.@Nullable Barrier barrier;
 
+    private boolean hasReturnedBatches;
+
     boolean isSet() {
         return barrier != null;
     }
 
     void set(SpoolQueue spool) {
         barrier = spool.new Barrier();
+        hasReturnedBatches = false;
+    }
+
+    void onSpooling(MessageQueue.History batch) {
+        hasReturnedBatches |= batch != MessageQueue.History.NEW;
+    }
+
+    /// Whether what lies behind it is earlier than `next`. A spool that fills up takes only some returned batches.
+    boolean precedes(MessageQueue.History next) {
+        return next == MessageQueue.History.NEW || hasReturnedBatches;
     }
 
     /// Appends `batch` behind the barrier, if that is set.

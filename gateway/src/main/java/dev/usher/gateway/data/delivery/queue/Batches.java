@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.queue;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Batches in order, and the memory that they take. *Confined to one event loop.*
@@ -34,6 +35,15 @@ public final class Batches {
         list.remove(batch);
         size -= batch.size();
         return batch;
+    }
+
+    Batches take(Predicate<MessageBatch> which) {
+        var taken = new Batches();
+        for (int i = list.size(); i > 0; i--) {
+            var batch = removeFirst();
+            (which.test(batch) ? taken : this).addLast(batch);
+        }
+        return taken;
     }
 
     void replace(MessageBatch batch, List<MessageBatch> pieces) {

@@ -32,6 +32,9 @@ public final class MessageBatch {
 
     public final long arrivalNanos;
 
+    /// Datagrams join a batch for as long as it waits, so it expires with the last of them.
+    long lastDatagramNanos;
+
     /// Its arrival by its queue's `SteadyClock`, which [SpoolTimes] may raise when it first leaves its queue.
     long arrivalMillis;
 
@@ -103,6 +106,7 @@ public final class MessageBatch {
         this.sentBefore = sentBefore;
         this.reached = sentBefore;
         this.arrivalNanos = arrivalNanos;
+        this.lastDatagramNanos = arrivalNanos;
         this.arrivalMillis = arrivalMillis;
         this.waitingNanos = arrivalNanos;
         this.notesStart = bytes.capacity();
@@ -225,6 +229,7 @@ public final class MessageBatch {
         piece.waitingNanos = waitingNanos;
         piece.stamp = stamp;
         piece.spooled = spooled;
+        piece.lastDatagramNanos = lastDatagramNanos;
         return piece;
     }
 
@@ -250,5 +255,10 @@ public final class MessageBatch {
         batch.messages = frames.size();
         batch.written = true;
         return batch;
+    }
+
+    /// Whether a Director has refused it, or may have it.
+    public boolean wasTried() {
+        return reached || refused;
     }
 }

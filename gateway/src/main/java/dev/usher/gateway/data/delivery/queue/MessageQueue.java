@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -126,6 +125,9 @@ public final class MessageQueue {
             waiting.addLast(batch);
             newBytes += batch.size();
             callbacks.addBufferedBytes(batch.size());
+        }
+        if (origins.noteBytes() > 0) {
+            batch.lastDatagramNanos = callbacks.nowNanos();
         }
         batch.messages += messages;
         replayedStamp += replayedStamp == 0 ? 0 : messages;
@@ -264,7 +266,7 @@ public final class MessageQueue {
 
     /// To be called as `batch` is sent. Attempts that reach no Director count as one duplicate together.
     public void countRepeat(MessageBatch batch, DirectorRuntimeState director) {
-        if ((batch.reached || batch.refused) && !batch.repeatCounted) {
+        if (batch.wasTried() && !batch.repeatCounted) {
             accounting.onWritten(director, batch.messages, true);
             batch.repeatCounted = true;
         }
@@ -322,21 +324,7 @@ public final class MessageQueue {
         if (source != null || !hasSource(batch, apart)) {
             return List.of(batch);
         }
-        var byDevice = new LinkedHashMap<IpAddress, List<MessageBatch.Frame>>();
-        for (var frame : batch.frames(origins.noteBytes())) {
-            var device = Objects.requireNonNull(origins.sourceAt(batch.bytes, frame.noteIndex()));
-            byDevice.computeIfAbsent(device, _ -> new ArrayList<>()).add(frame);
-        }
-        var groups = new ArrayList<List<MessageBatch.Frame>>();
-        boolean afterApart = true;
-        for (var device : byDevice.entrySet()) {
-            boolean isApart = apart.test(device.getKey());
-            if (isApart || afterApart) {
-                groups.add(new ArrayList<>());
-            }
-            groups.getLast().addAll(device.getValue());
-            afterApart = isApart;
-        }
+        var groups = DeviceGroups.of(batch, origins, apart);
         return groups.size() == 1 ? List.of(batch) : divide(batch, groups);
     }
 
@@ -423,6 +411,18 @@ public final class MessageQueue {
         callbacks.onMessagesLost(batches.released, "their Director has not confirmed them, and resend is off");
     }
 
+    /// Lets the first waiting batch, if there is one, count as having waited for `nanos`.
+    void makeOverdue(long nanos) {
+        if (waiting.size > 0) {
+            next().waitingNanos = callbacks.nowNanos() - nanos;
+        }
+    }
+
+    /// Lets some unconfirmed batches wait again, while the transfer of the others goes on.
+    public void takeBack(Predicate<MessageBatch> which) {
+        resend(unconfirmed.take(which));
+    }
+
     /// Records that a connection has broken with `batches`, and gives up those for which that has happened too often.
     ///
     /// @return how many messages were given up
@@ -451,7 +451,7 @@ public final class MessageQueue {
     /// Gives up and reports the waiting messages of at least that age, and returns how many they were.
     long discard(Duration age) {
         long lost = 0;
-        while (waiting.size > 0 && callbacks.nowNanos() - next().arrivalNanos >= age.toNanos()) {
+        while (waiting.size > 0 && callbacks.nowNanos() - next().lastDatagramNanos >= age.toNanos()) {
             lost += giveUp(removeWaiting());
         }
         callbacks.onMessagesLost(lost, "no Director had confirmed them when their connection was given up");

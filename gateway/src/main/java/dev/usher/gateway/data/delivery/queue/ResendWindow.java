@@ -19,6 +19,8 @@ final class ResendWindow {
     /// The age at which messages are confirmed while memory is short.
     private static final long AGE_NANOS_MIN = Duration.ofMillis(500).toNanos();
 
+    private static final int PENDING_WINDOWS_MAX = 4;
+
     private final SyslogSettings settings;
     private final UpstreamCallbacks callbacks;
     private final MessageQueue queue;
@@ -119,6 +121,11 @@ final class ResendWindow {
     /// The size of a window of new messages.
     long fullBytes() {
         return callbacks.isMemoryShort() ? smallBytes() : settings.windowBytes();
+    }
+
+    /// How much may be among the [PendingReceipts] before the next messages wait.
+    long pendingBytesMax() {
+        return callbacks.isMemoryExhausted() ? 1 : PENDING_WINDOWS_MAX * fullBytes();
     }
 
     private long smallBytes() {

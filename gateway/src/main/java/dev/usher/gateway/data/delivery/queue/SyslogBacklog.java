@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class SyslogBacklog implements Backlog {
 
-    /// So many windows may be among the [PendingReceipts] before the next messages wait.
-    private static final int PENDING_WINDOWS_MAX = 4;
-
     private static final int NEARLY_REPLAYED = 1 << 16;
 
     public final MessageQueue queue;
@@ -109,6 +106,10 @@ public final class SyslogBacklog implements Backlog {
     /// Whether Directors seem to have read all its messages, though receipts may be pending.
     public boolean isIdle() {
         return sending == null && queue.waitingBytes() == 0;
+    }
+
+    public boolean awaitsReceipt() {
+        return sending != null || !pending.isEmpty();
     }
 
     /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
@@ -255,15 +256,15 @@ public final class SyslogBacklog implements Backlog {
     /// Whether the spool has earlier messages than the next batch. UDP sources may have had another backlog.
     private boolean isBehind() {
         boolean unknown = !hasWritten() || owner.feed() == BacklogOwner.Feed.DATAGRAMS;
-        return !barrier.isSet() ? unknown && overflow.isBehind(this) : queue.nextHistory() == History.NEW;
+        return !barrier.isSet() ? unknown && overflow.isBehind(this) : barrier.precedes(queue.nextHistory());
     }
 
     private void begin(long nowNanos) {
-        long pendingMax = callbacks.isMemoryExhausted() ? 1 : PENDING_WINDOWS_MAX * window.fullBytes();
+
         if (owner.followsAnother()
                 || awaitsPending(nowNanos)
                 || isBehind()
-                || pending.bytes() >= pendingMax
+                || pending.bytes() >= window.pendingBytesMax()
                 || failures.delayNext(nowNanos)) {
             return;
         }
@@ -353,8 +354,8 @@ public final class SyslogBacklog implements Backlog {
     private void onReturned() {
         endSending(false);
         failures.clear();
-        queue.next().waitingNanos = callbacks.nowNanos() - SpoolOverflow.WAIT_NANOS;
-        if (overflow.protects(this) && owner.spoolEarlier()) {
+        queue.makeOverdue(SpoolOverflow.WAIT_NANOS);
+        if (hasWaiting() && overflow.protects(this) && owner.spoolEarlier()) {
             overflow.onHeldUp(this);
         }
     }
@@ -430,6 +431,7 @@ public final class SyslogBacklog implements Backlog {
             barrier.set(spool);
             sending.transfer.urge();
         }
+        barrier.onSpooling(queue.nextHistory());
         queue.spoolFirst((batch, release) -> {
             if (queue.hasLongEvents) {
                 spooledEvent.keepOpen(spool, batch.origin(), callbacks.nowNanos());

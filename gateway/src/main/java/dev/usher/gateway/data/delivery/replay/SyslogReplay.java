@@ -1,18 +1,15 @@
 package dev.usher.gateway.data.delivery.replay;
 
-import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.SyslogSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.count.ListenerCounts;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.BacklogOwner;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
-import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch.Kind;
 import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
@@ -41,12 +38,12 @@ public final class SyslogReplay extends Replay {
     private static final int SENDERS_MAX = 16_384;
     private static final int ROUNDS_MAX = 4096;
 
-    /// What may wait, and what may be in memory at all, in units of [Environment#roundBytes].
+    /// What may wait, and what may be in memory at all, in units of [ReplayEnvironment#roundBytes].
     private static final int WAITING_MAX = 2;
 
     private static final int HELD_MAX = 8;
 
-    private final Environment environment;
+    private final ReplayEnvironment environment;
     private final SyslogSettings settings;
     private final SyslogTransport transport;
     private final boolean mayShareConnections;
@@ -68,21 +65,8 @@ public final class SyslogReplay extends Replay {
     private boolean resting;
     private boolean stepDue;
     private boolean finishing;
+    private boolean rerouted;
     private int directorCount = 1;
-
-    /// What a replay needs of the gateway.
-    public interface Environment {
-        Ticker ticker();
-
-        SyslogTransport transport();
-
-        /// @param directors a result of [SpoolReader#route]
-        UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors);
-
-        ListenerCounts counters();
-
-        long roundBytes();
-    }
 
     /// @param dealtTo null without `spread`
     private record Source(
@@ -111,7 +95,8 @@ public final class SyslogReplay extends Replay {
         }
     }
 
-    public SyslogReplay(SpoolReader reader, ListenerProtocol listener, ReplayFraming framing, Environment environment) {
+    public SyslogReplay(
+            SpoolReader reader, ListenerProtocol listener, ReplayFraming framing, ReplayEnvironment environment) {
         super(reader, environment.ticker());
         this.environment = environment;
         this.settings = Objects.requireNonNull(listener.syslog());
@@ -124,7 +109,8 @@ public final class SyslogReplay extends Replay {
     @Override
     protected void runPeriodicTasks() {
         long nowNanos = ticker.nanos();
-        if (senders.stream().anyMatch(sender -> !sender.source.directors.equals(reader.route(sender.origin)))) {
+        rerouted = senders.stream().anyMatch(sender -> !sender.source.directors.equals(reader.route(sender.origin)));
+        if (rerouted && canAbort()) {
             rewind();
             return;
         }
@@ -143,6 +129,11 @@ public final class SyslogReplay extends Replay {
     @Override
     protected boolean isIdle() {
         return super.isIdle() && senders.isEmpty();
+    }
+
+    /// With `resend: off`, a connection that is cut before its receipt may lose messages.
+    private boolean canAbort() {
+        return settings.resend() || senders.stream().noneMatch(sender -> sender.backlog.awaitsReceipt());
     }
 
     @Override
@@ -236,7 +227,7 @@ public final class SyslogReplay extends Replay {
     /// Lets the senders go on whose turn it is. None begins while the spool may be about to bring earlier messages.
     @Override
     protected boolean send() {
-        boolean blocked = reader.isBlocked();
+        boolean blocked = reader.isBlocked() || rerouted;
         boolean full = !hasRoom();
         long alone = senders.stream()
                 .filter(sender -> sender.backlog.reader() != null && sender.backlog.isAlone())
@@ -257,7 +248,7 @@ public final class SyslogReplay extends Replay {
                         && (sender.inTurn || hasReadEnough(full))
                         && (!connects || alone++ < CONNECTIONS_MAX);
                 // A young connection could not end before the Device's next event is spooled too.
-                boolean rests = resting && !sender.event.isHeld() || alone >= CONNECTIONS_MAX;
+                boolean rests = rerouted || resting && !sender.event.isHeld() || alone >= CONNECTIONS_MAX;
                 sender.update(inTurn, rests, !sender.equals(last) && last.number > sender.passedUpTo);
                 numberMax = backlog.letsOthersPass() ? numberMax : Math.min(numberMax, sender.passedUpTo);
             }
@@ -293,7 +284,7 @@ public final class SyslogReplay extends Replay {
 
     @Override
     protected boolean isStuck() {
-        return super.isStuck()
+        return super.isStuck() && canAbort()
                 || !senders.isEmpty()
                         && moves.areSynced()
                         && senders.stream().allMatch(each -> moves.isStuck(each.source(), each.backlog));
@@ -347,6 +338,7 @@ public final class SyslogReplay extends Replay {
         senders.forEach(sender -> sender.backlog.abort());
         senders.forEach(Sender::recount);
         senders.clear();
+        rerouted = false;
         lines.clear();
         events.clear();
     }

@@ -330,7 +330,7 @@ public final class DeliverySimulation {
         }
         world.note("routes", next);
         world.routing = next;
-        world.excuses.onNewRoutes();
+        world.excuses.onRewind();
         running.forEach(SimulatedProcess::reroute);
     }
 

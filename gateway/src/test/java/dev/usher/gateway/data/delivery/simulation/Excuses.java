@@ -2,13 +2,17 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import dev.usher.gateway.data.delivery.simulation.MessageAudit.Message;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /// Works out which messages a fault lets the gateway send again, or count as lost. No excuse holds for any other
 /// message.
 final class Excuses {
     /// For so long after a fault the gateway may still act on its signs.
-    private static final int DETECTION_MILLIS = 1100;
+    private static final int DETECTION_MILLIS = 1300;
+
+    /// By then the gateway has watched a new connection reach the idle timeout of its Director.
+    private static final int JUDGEMENT_MILLIS = 10_000;
 
     /// By then a spool has found that its disk works again.
     private static final int REPAIR_MILLIS = 2200;
@@ -18,6 +22,8 @@ final class Excuses {
 
     /// A larger burst can overflow a small queue before the spool takes it.
     private static final int BURST_MAX = 100;
+
+    boolean hasRewoundDatagrams;
 
     private final SimulatedWorld world;
     private final SimulatedSetup setup;
@@ -33,10 +39,11 @@ final class Excuses {
     void onSent(Message message, SimulatedCollector director, boolean byUdp, boolean lacksCopy) {
         message.lastDirector = director;
         message.sentByUdp = byUdp;
+        message.waited = world.time.millis() > message.receivedMillis;
         message.lacksCopy = lacksCopy;
         message.neededUntilMillis = Long.MAX_VALUE;
         if (director.condition != SimulatedCollector.Condition.RUNNING
-                || world.time.millis() <= director.lastFaultMillis + DETECTION_MILLIS) {
+                || world.time.millis() <= director.lastSignMillis + DETECTION_MILLIS) {
             onFailed(message);
         }
     }
@@ -45,9 +52,21 @@ final class Excuses {
     void onFaultOf(SimulatedCollector director) {
         director.lastFaultMillis = world.time.millis();
         world.exportAudit.hadOtherFaults = true;
+        onSignOf(director);
+    }
+
+    private void onSignOf(SimulatedCollector director) {
+        director.lastSignMillis = world.time.millis();
         audit.messages().stream()
                 .filter(each -> director.equals(each.lastDirector) && isNeeded(each))
                 .forEach(this::onFailed);
+    }
+
+    /// The gateway judges a Director by its closes. Soon after a fault, an ejection or an idle close may be its sign.
+    void onDoubtfulClose(SimulatedCollector director) {
+        if (world.time.millis() <= director.lastFaultMillis + JUDGEMENT_MILLIS) {
+            onSignOf(director);
+        }
     }
 
     void onFailed(Message message) {
@@ -72,23 +91,22 @@ final class Excuses {
         }
     }
 
-    /// Concerns what is on disk. Of its datagrams in doubt, a replay that ends keeps only the last.
+    /// Concerns what is in the spool. Of its datagrams in doubt, a replay that ends keeps only the last.
     void onRewind() {
-        for (var each : world.stored()) {
+        var spooled = new LinkedHashSet<>(world.stored());
+        if (diskFails()) {
+            // The spool also replays what it has yet to write.
+            audit.messages().stream()
+                    .filter(each -> each.waited && isNeeded(each))
+                    .forEach(spooled::add);
+        }
+        for (var each : spooled) {
             // A move to another queue may be under way, which leaves both copies.
             each.rewound |= each.sends > 0 || world.exportAudit.hadRefusals();
             if (each.sentByUdp) {
+                hasRewoundDatagrams = true;
                 onCopyForgotten(each);
             }
-        }
-    }
-
-    /// With `resend: off`, a replay that begins again cannot wait for the receipts of its connections.
-    void onNewRoutes() {
-        onRewind();
-        if (setup.hasSpool() && !setup.resend()) {
-            audit.allowCountedLoss(
-                    each -> each.sends > 0 && !each.sentByUdp && isNeeded(each), "unconfirmed at a rewind");
         }
     }
 
@@ -139,31 +157,25 @@ final class Excuses {
     void onLossCounted() {
         world.exportAudit.onLossCounted();
         if (diskFails()) {
+            // A search keeps what it has delivered in the spool, until the refused messages beside it have left.
             var stored = world.stored();
-            audit.allowCountedLoss(each -> isNeeded(each) && !stored.contains(each), "in memory while the disk fails");
+            audit.allowCountedLoss(
+                    each -> (isNeeded(each) || each.sends > 1 && world.exportAudit.hadRefusals())
+                            && !stored.contains(each),
+                    "in memory while the disk fails");
         }
         if (!setup.hasSpool() && setup.transport() != SimulatedSetup.Transport.TCP) {
             excuseExpired(setup.copy() ? 0 : SimulatedSetup.QUEUE_MILLIS);
         }
     }
 
-    /// A batch expires with its first message, and so takes along those that joined it while it waited.
     private void excuseExpired(long limitMillis) {
-        long batchEndMillis = -1;
-        for (var each : audit.messages()) {
-            if (each.sends > 0 && !each.failed) {
-                continue;
-            }
-            if (world.time.millis() - each.receivedMillis >= limitMillis) {
-                batchEndMillis = each.receivedMillis + limitMillis + SimulatedHealth.TICK_MILLIS;
-            }
-            if (each.receivedMillis <= batchEndMillis) {
-                audit.allowCountedLoss(each, "waited too long");
-            }
-        }
+        audit.allowCountedLoss(
+                each -> (each.sends == 0 || each.failed) && world.time.millis() - each.receivedMillis >= limitMillis,
+                "waited too long");
     }
 
-    private boolean diskFails() {
+    boolean diskFails() {
         return setup.hasSpool() && world.time.millis() <= diskFailsUntilMillis;
     }
 

@@ -6,6 +6,7 @@ import dev.usher.gateway.data.delivery.simulation.SimulatedStore.Reason;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,8 @@ final class ExportAudit {
     private static final int OTHER_DEVICE_MILLIS_MAX = 30_000;
     private static final int OWN_DEVICE_MILLIS_MAX = 60_000;
     private static final int PAUSE_MILLIS_MAX = 30_000;
+    private static final int HANDOVER_MILLIS = 1000;
+    private static final int WRITE_MILLIS = 110;
 
     /// By then the pauses of an outage have grown, also those of a process that has started in it.
     private static final int LONG_OUTAGE_MILLIS = 50_000;
@@ -24,6 +27,9 @@ final class ExportAudit {
     private static final int RARE_REQUESTS = 3;
 
     private static final int RARE_INTERVAL_MILLIS = 20_000;
+
+    /// The messages of a batch share their time of arrival.
+    private static final int BATCH_MILLIS = SimulatedHealth.TICK_MILLIS;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -42,7 +48,7 @@ final class ExportAudit {
     private long firstFaultMillis = NEVER;
     private long boundsStartMillis;
 
-    /// @param spooledEarlier those that had left for the spool before the first refusal showed
+    /// @param spooledEarlier those that had left for the spool while it was in a request from memory
     private record Refused(long sinceMillis, Set<Message> spooledEarlier) {}
 
     private static final class OfDevice {
@@ -88,6 +94,16 @@ final class ExportAudit {
         own.boundsStartMillis = Math.max(own.boundsStartMillis, world.time.millis() + millis + PAUSE_MILLIS_MAX);
     }
 
+    /// UDP sources get new backlogs, which wait a second for the earlier ones unless their queue fills.
+    void onNewBacklog() {
+        int earlier = audit.received();
+        world.time.after(
+                world.setup.queueBytes() < SimulatedSetup.AMPLE_BYTES ? 0 : HANDOVER_MILLIS,
+                () -> audit.allowOvertaking(
+                        each -> each.number < earlier && !each.read && !world.setup.hasSpool(),
+                        GuaranteeException.TWO_PATHS));
+    }
+
     /// The spool is nearly full, or has been unwritable.
     void onSpoolShort() {
         lastSpoolShortMillis = world.time.millis();
@@ -112,7 +128,7 @@ final class ExportAudit {
         for (var each : export) {
             var device = devices.get(each.device);
             // The original of a copy is sent too, earlier or later.
-            boolean copy = probe && stored.contains(each);
+            boolean copy = probe && (stored.contains(each) || world.excuses.diskFails());
             each.failed |= copy;
             if (decision.accepts() && !probe) {
                 checkOrder(each);
@@ -182,20 +198,42 @@ final class ExportAudit {
     void onRefused(SimulatedCollector director, List<Message> export, long sentMillis, Reason reason, Runnable answer) {
         var own = of(director);
         own.refusingSinceMillis = Math.min(own.refusingSinceMillis, sentMillis);
-        var stored = refused.keySet().containsAll(export) ? Set.<Message>of() : world.stored();
+        var stored = export.stream().allMatch(each -> each.wasStored) ? Set.<Message>of() : world.stored();
+        var fromMemory = new ArrayList<Refused>();
         for (var each : export) {
             audit.onFailureShown(each);
             devices.get(each.device).refusedMillis = Math.min(devices.get(each.device).refusedMillis, sentMillis);
-            refused.computeIfAbsent(each, _ -> new Refused(sentMillis, stored.contains(each) ? Set.of() : stored));
+            var refusal = refused.computeIfAbsent(each, _ -> new Refused(sentMillis, new HashSet<>()));
+            if (!each.wasStored) {
+                refusal.spooledEarlier.addAll(stored);
+                fromMemory.add(refusal);
+            }
             if (reason == Reason.OUTAGE) {
                 devices.get(each.device).reasons.add(reason);
             }
         }
+        addUnwritten(fromMemory, export);
         long sinceMillis = Math.min(devices.get(export.getFirst().device).refusedMillis, own.refusingSinceMillis);
         probes.current = new ExportProbes.Refusal(
-                export.getFirst(), reason == Reason.THROTTLED_DEVICE, sinceMillis, own.acceptedMillis >= sinceMillis);
+                export.getFirst(),
+                reason == Reason.THROTTLED_DEVICE,
+                sinceMillis,
+                (export.getFirst().invalid ? lastAcceptedMillis : own.acceptedMillis) >= sinceMillis);
         answer.run();
         probes.current = null;
+    }
+
+    /// What has just left for the spool shows on the disk a moment later.
+    private void addUnwritten(List<Refused> refusals, List<Message> export) {
+        int received = audit.received();
+        if (!refusals.isEmpty() && world.setup.hasSpool()) {
+            world.time.after(
+                    WRITE_MILLIS,
+                    () -> world.stored().stream()
+                            .takeWhile(each -> !export.contains(each))
+                            .filter(each -> each.number < received)
+                            .forEach(each -> refusals.forEach(refusal -> refusal.spooledEarlier.add(each))));
+        }
     }
 
     /// Called when `message` is first found among those that are set aside.
@@ -221,7 +259,8 @@ final class ExportAudit {
                         && (each.invalid
                                 || hasOwnRefusals(each)
                                         && !devices.get(each.device).isOnlyThrottled())
-                        && each.receivedMillis <= (world.setup.hasSpool() ? lastSpoolShortMillis : lastAcceptedMillis),
+                        && each.receivedMillis
+                                <= (world.setup.hasSpool() ? lastSpoolShortMillis : lastAcceptedMillis + BATCH_MILLIS),
                 "refused without room to set it aside");
     }
 
@@ -233,8 +272,7 @@ final class ExportAudit {
     void checkDelays() {
         for (var each : audit.messages()) {
             var device = devices.get(each.device);
-            long delayMillis = world.time.millis()
-                    - Math.max(each.receivedMillis, Math.max(boundsStartMillis, device.boundsStartMillis));
+            long delayMillis = world.time.millis() - Math.max(each.receivedMillis, boundsStartOf(each));
             if (delayMillis > OTHER_DEVICE_MILLIS_MAX
                     && each.isOwed()
                     && !each.invalid
@@ -267,7 +305,11 @@ final class ExportAudit {
         return refusal == null
                 || director == null
                 || of(director).acceptedMillis
-                        <= Math.max(refusal.sinceMillis, boundsStartMillis) + OTHER_DEVICE_MILLIS_MAX;
+                        <= Math.max(refusal.sinceMillis, boundsStartOf(message)) + OTHER_DEVICE_MILLIS_MAX;
+    }
+
+    private long boundsStartOf(Message message) {
+        return Math.max(boundsStartMillis, devices.get(message.device).boundsStartMillis);
     }
 
     private boolean hasOwnRefusals(Message message) {

@@ -77,7 +77,11 @@ final class MessageAudit {
         /// Whether the gateway can only count it if its last sending fails.
         boolean lacksCopy;
 
+        /// Whether its last sending was later than its arrival.
+        boolean waited;
+
         boolean sentByUdp;
+        boolean wasStored;
         boolean wasAside;
 
         /// How often it was on disk at one time, and at least 1. A move copies before it deletes.
@@ -181,6 +185,7 @@ final class MessageAudit {
     }
 
     void onFoundOnDisk(Message message, int copies) {
+        message.wasStored = true;
         if (copies > message.copiesMax) {
             excusedLosses += message.mayBeGivenUp ? copies - message.copiesMax : 0;
             message.copiesMax = copies;
@@ -202,6 +207,12 @@ final class MessageAudit {
         message.inTransit--;
         message.read |= read;
         missing += message.missing();
+    }
+
+    /// An export has `message`, and its failure has yet to show, even if it gets no connection.
+    void onOffered(Message message) {
+        message.offered = true;
+        message.precedes = Integer.MAX_VALUE;
     }
 
     /// The gateway knows that `message` may not have arrived, so what it receives from now on has to follow it.

@@ -36,7 +36,9 @@ class RefusedMessagesTest {
             run.pass(5);
 
             run.assertValidArrivedOnceInOrder();
-            assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(5_000);
+            // For 10 s, those two answers are taken for overload.
+            assertThat(run.longestDelayMillis(device -> device > 0))
+                    .isLessThan(status == 502 || status == 503 ? 15_000 : 5_000);
             assertThat(run.longestDelayMillis(device -> device == 0)).isLessThan(60_000);
             assertThat(run.ledger().spooled()).isEqualTo(1);
             assertThat(run.ledger().confirmed()).isEqualTo(run.stored.size());
@@ -121,6 +123,34 @@ class RefusedMessagesTest {
         run.pass(300);
 
         assertThat(run.stored).containsExactlyInAnyOrderElementsOf(sent.subList(1, 11));
+    }
+
+    @Test
+    void aRetrySearchesAtTheDirectorThatWorks() {
+        var run = withSpool(TCP, 2);
+        run.refuseBadWith(500);
+        var sent = run.send(0, 11);
+        run.bad.addAll(sent.subList(0, 10));
+        run.brokenDirector = run.world.directors.getFirst();
+        run.sendFor(10, 8, 1);
+        run.pass(90);
+        run.bad.retainAll(List.of(sent.getFirst()));
+
+        run.pass(300);
+
+        run.assertValidArrived();
+    }
+
+    @Test
+    void aDeviceWithoutAnAnswerKeepsNoRefusedOneFromTheSpool() {
+        var run = withSpool(UDP_TO_TCP, 1);
+        run.status = messages -> messages.getFirst().device == 0 ? -1 : 429;
+        run.send(0, 1);
+        var refused = run.send(1, 3);
+
+        run.world.time.pass(500);
+
+        assertThat(run.world.stored()).containsAll(refused);
     }
 
     @Test

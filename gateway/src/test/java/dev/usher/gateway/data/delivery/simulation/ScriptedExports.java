@@ -38,6 +38,10 @@ final class ScriptedExports {
     SimulatedProcess gateway;
     int answerMillis = 20;
 
+    /// Answers 404 to everything.
+    @Nullable
+    SimulatedCollector brokenDirector;
+
     /// 0 closes the connection, and a negative number never answers.
     ToIntFunction<List<MessageAudit.Message>> status = _ -> 200;
 
@@ -191,7 +195,9 @@ final class ScriptedExports {
         public Request send(Target target, ByteBuf body, Consumer<Answer> done) {
             var messages = read(body);
             messages.forEach(each -> each.invalid = bad.contains(each));
-            int code = status.applyAsInt(messages);
+            int code = process.routes.of(target.endpoint()).director.equals(brokenDirector)
+                    ? 404
+                    : status.applyAsInt(messages);
             requests.add(new Export(world.time.millis(), messages, code));
             if (code == 200) {
                 stored.addAll(messages);

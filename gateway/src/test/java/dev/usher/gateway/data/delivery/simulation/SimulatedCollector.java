@@ -13,6 +13,9 @@ final class SimulatedCollector {
     boolean drained;
     long lastFaultMillis = Long.MIN_VALUE;
 
+    /// When it last had a fault, or seemed to have one.
+    long lastSignMillis = Long.MIN_VALUE;
+
     /// Its answer to every export; 413 only to those with more than three messages.
     int status = 200;
 

@@ -93,7 +93,7 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
 
         void begin() {
             connected = health.director.accepts();
-            messages.forEach(each -> each.offered = true);
+            messages.forEach(world.audit::onOffered);
             world.note("exports to " + health.director, messages);
             if (!connected) {
                 health.eject("refused");

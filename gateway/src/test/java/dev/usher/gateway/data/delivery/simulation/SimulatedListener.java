@@ -9,6 +9,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
 import dev.usher.gateway.data.delivery.replay.Replay;
+import dev.usher.gateway.data.delivery.replay.ReplayEnvironment;
 import dev.usher.gateway.data.delivery.replay.Replays;
 import dev.usher.gateway.data.delivery.replay.SpoolReader;
 import dev.usher.gateway.data.delivery.replay.SyslogReplay;
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Stands for the pipeline of one listener: passes the event loop's calls on to its relays and its replays.
-abstract class SimulatedListener implements Replays.Environment, SyslogReplay.Environment {
+abstract class SimulatedListener implements Replays.Environment, ReplayEnvironment {
     final SimulatedProcess process;
     final SimulatedWorld world;
     final ListenerSettings settings;

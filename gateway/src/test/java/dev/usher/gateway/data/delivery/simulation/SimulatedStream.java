@@ -277,6 +277,9 @@ final class SimulatedStream implements StreamSocket {
                     if (!closedAtDirector && hasMessages() && !(knewTimeout && world.setup.resend())) {
                         written.forEach(world.excuses::onFailed);
                     }
+                    if (!closedAtDirector) {
+                        world.excuses.onDoubtfulClose(director);
+                    }
                     closeAtDirector();
                 }
             });

@@ -184,7 +184,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         // A replay that has begun again, or ends, keeps only its last datagrams.
         boolean lacksCopy = world.setup.spoolBytes() < SimulatedSetup.AMPLE_BYTES
                 || message.rewound
-                || world.setup.tcpCheck() && message.sends > 1;
+                || world.setup.tcpCheck() && (message.sends > 1 || !receiving && world.excuses.hasRewoundDatagrams);
         world.excuses.onSent(message, health.director, true, lacksCopy);
         message.neededUntilMillis = world.time.millis() + health.datagramDoubtMillis() * 4L / 3;
         message.settled = !world.setup.hasSpool();

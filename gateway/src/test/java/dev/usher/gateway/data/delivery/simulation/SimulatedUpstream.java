@@ -8,6 +8,9 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.otlp.ExportLanes;
 import dev.usher.gateway.data.delivery.otlp.LogExporter;
+import dev.usher.gateway.data.delivery.queue.BacklogContext;
+import dev.usher.gateway.data.delivery.queue.BacklogOwner;
+import dev.usher.gateway.data.delivery.queue.Transfers;
 import dev.usher.gateway.data.delivery.tcp.DirectorConnections;
 import dev.usher.gateway.data.delivery.tcp.EmptyConnections;
 import dev.usher.gateway.data.delivery.tcp.StreamSocket;
@@ -118,6 +121,14 @@ record SimulatedUpstream(
     }
 
     @Override
+    public Transfers newTransfers(BacklogContext backlog) {
+        if (settings.exportsOtlp() && backlog.owner().feed() == BacklogOwner.Feed.DATAGRAMS) {
+            process.world.exportAudit.onNewBacklog();
+        }
+        return SyslogUpstream.super.newTransfers(backlog);
+    }
+
+    @Override
     public void onConnectionsRejected(EndpointHealth endpoint) {
         process.world.note("rejected by", endpoint);
     }
@@ -179,7 +190,9 @@ record SimulatedUpstream(
 
         @Override
         public void eject(String reason) {
-            upstream.process.routes.of(endpoint).eject(reason);
+            var health = upstream.process.routes.of(endpoint);
+            upstream.process.world.excuses.onDoubtfulClose(health.director);
+            health.eject(reason);
         }
 
         @Override

@@ -1,0 +1,22 @@
+package dev.usher.gateway.data.delivery.replay;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.data.count.ListenerCounts;
+import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.SyslogTransport;
+import dev.usher.gateway.data.delivery.queue.UpstreamCallbacks;
+import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
+
+/// What a [SyslogReplay] needs of the gateway.
+public interface ReplayEnvironment {
+    Ticker ticker();
+
+    SyslogTransport transport();
+
+    /// @param directors a result of [SpoolReader#route]
+    UpstreamCallbacks upstream(SpoolOrigin origin, DirectorSelector directors);
+
+    ListenerCounts counters();
+
+    long roundBytes();
+}

@@ -1,0 +1,76 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A Director of OTLP that takes one request a second, of any size, as a Collector does whose queue is full.
+class OverloadedDirectorTest {
+    private long nextRoomMillis;
+    private int intervalMillis = 1000;
+
+    private ScriptedExports overloaded(SimulatedSetup.Transport transport, int spoolBytes, int status) {
+        var run = new ScriptedExports(transport, spoolBytes, 1);
+        run.world.exportRoundBytes = 1 << 20;
+        run.status = messages -> {
+            if (messages.stream().anyMatch(run.bad::contains) || run.world.time.millis() < nextRoomMillis) {
+                return status;
+            }
+            nextRoomMillis = run.world.time.millis() / intervalMillis * intervalMillis + intervalMillis;
+            return 200;
+        };
+        return run;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TCP, 67108864, 8, 0",
+        "TCP, 0, 8, 0",
+        "UDP_TO_TCP, 0, 8, 0",
+        "UDP_TO_TCP, 67108864, 300, 0",
+        "TCP, 67108864, 100, 40"
+    })
+    void devicesShareTheFewRequests(
+            SimulatedSetup.Transport transport, int spoolBytes, int devices, int outageSeconds) {
+        var run = overloaded(transport, spoolBytes, 503);
+        nextRoomMillis = outageSeconds * 1000L;
+        run.sendFor(2 * outageSeconds + 20, devices, 1);
+        run.requests.clear();
+
+        for (int i = 0; i < 40 * 4; i++) {
+            for (int device = i % 4; device < devices; device += 4) {
+                run.send(device, 1);
+            }
+            run.world.time.pass(250);
+        }
+        run.pass(5);
+
+        run.assertValidArrived();
+        assertThat(run.requests.size()).isLessThan(6 * 45);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 370", "502, 1000", "503, 4300", "503, 12300"})
+    void mostMessagesArriveWithinAMinute(int status, int interval) {
+        intervalMillis = interval;
+        var run = overloaded(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, status);
+
+        run.sendFor(180, 8, 3);
+
+        assertThat(run.stored.size()).isGreaterThan(120 * 8 * 3);
+    }
+
+    @Test
+    void aLineThatAlwaysGetsTheSameAnswerIsStillFound() {
+        var run = overloaded(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, 503);
+        run.sendFor(20, 4, 3);
+
+        run.bad.addAll(run.send(0, 1));
+        run.sendFor(120, 4, 3);
+        run.pass(20);
+
+        run.assertValidArrived();
+    }
+}
