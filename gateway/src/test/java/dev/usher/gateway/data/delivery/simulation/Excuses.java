@@ -24,6 +24,7 @@ final class Excuses {
     private static final int BURST_MAX = 100;
 
     boolean hasRewoundDatagrams;
+    boolean hadUdpQueues;
 
     private final SimulatedWorld world;
     private final SimulatedSetup setup;
@@ -128,7 +129,7 @@ final class Excuses {
 
     /// A file that has lost its cursor and its end also counts messages that were replayed since the last sync.
     void onPowerFailure(long syncedMillis, Set<Message> stored) {
-        audit.allowCountedLoss(
+        audit.allowAnotherCountedLoss(
                 each -> setup.hasSpool()
                         && (each.failed || each.rewound || each.neededUntilMillis >= syncedMillis)
                         && !stored.contains(each),
@@ -160,7 +161,7 @@ final class Excuses {
             // A search keeps what it has delivered in the spool, until the refused messages beside it have left.
             var stored = world.stored();
             audit.allowCountedLoss(
-                    each -> (isNeeded(each) || each.sends > 1 && world.exportAudit.hadRefusals())
+                    each -> (isNeeded(each) || each.waited && world.exportAudit.hadRefusals())
                             && !stored.contains(each),
                     "in memory while the disk fails");
         }
@@ -169,10 +170,21 @@ final class Excuses {
         }
     }
 
+    /// A queue for a Director of UDP is dropped as a whole when it has not moved.
     private void excuseExpired(long limitMillis) {
-        audit.allowCountedLoss(
-                each -> (each.sends == 0 || each.failed) && world.time.millis() - each.receivedMillis >= limitMillis,
-                "waited too long");
+        var waiting = audit.messages().stream()
+                .filter(each -> each.sends == 0 || each.failed)
+                .toList();
+        long expiredMillis = world.time.millis() - limitMillis;
+        long lastMillis = waiting.stream()
+                .mapToLong(each -> each.receivedMillis)
+                .filter(millis -> millis <= expiredMillis)
+                .map(millis -> hadUdpQueues ? millis + limitMillis + SimulatedHealth.TICK_MILLIS : millis)
+                .max()
+                .orElse(-1);
+        waiting.stream()
+                .filter(each -> each.receivedMillis <= lastMillis)
+                .forEach(each -> audit.allowCountedLoss(each, "waited too long"));
     }
 
     boolean diskFails() {

@@ -270,6 +270,12 @@ final class MessageAudit {
         messages.stream().filter(which).forEach(each -> allowCountedLoss(each, reason));
     }
 
+    /// The same for a loss that may have been counted before, if the disk has forgotten that.
+    void allowAnotherCountedLoss(Predicate<Message> which, String reason) {
+        messages.stream().filter(which).forEach(each -> each.mayBeGivenUp = false);
+        allowCountedLoss(which, reason);
+    }
+
     /// @param held what the gateway says is waiting, spooled or in doubt
     void check(long received, long held, long lost, long duplicated) {
         require(received == messages.size(), "the ledger does not balance: received", received);

@@ -60,6 +60,7 @@ final class SimulatedUdpListener extends SimulatedListener implements DatagramCa
         selectors = process.routes.new Selectors();
         authorised = selectors.of(false);
         var udp = (UdpListenerSettings) settings.protocol();
+        world.excuses.hadUdpQueues |= udp.syslog() == null;
         var group = new UdpSocketGroup();
         var policy = world.setup.copy()
                 ? DatagramPolicy.ofCopy(udp, group.pace)
