@@ -12,16 +12,30 @@ public final class ExportOverload {
     private static final long ROOM_NANOS = Duration.ofSeconds(15).toNanos();
 
     private volatile @Nullable Long roomEndNanos;
+    private volatile @Nullable Long availableEndNanos;
     private volatile @Nullable Long sharingEndNanos;
     private volatile @Nullable Long pauseEndNanos;
+    private volatile boolean mayHideRejections;
+
+    public void onAccepted(boolean mayHide) {
+        mayHideRejections = mayHide;
+    }
 
     /// Notes that it has accepted the very messages with which it had failed.
-    public void onRoomAgain(long nowNanos) {
+    public void onRoomAgain(boolean wasUnavailable, long nowNanos) {
         roomEndNanos = nowNanos + ROOM_NANOS;
+        if (wasUnavailable) {
+            availableEndNanos = roomEndNanos;
+        }
     }
 
     public boolean hadRoomAgain(long nowNanos) {
         return isBefore(roomEndNanos, nowNanos);
+    }
+
+    /// The same without the ends of throttling, which may concern only one Device.
+    public boolean wasAvailableAgain(long nowNanos) {
+        return isBefore(availableEndNanos, nowNanos);
     }
 
     /// Notes that it accepts and is unavailable by turns.
@@ -33,9 +47,14 @@ public final class ExportOverload {
         return isBefore(sharingEndNanos, nowNanos);
     }
 
+    /// Whether Devices share requests although none of their own was accepted.
+    public boolean needsSharing(long nowNanos) {
+        return isPresent(nowNanos) && !mayHideRejections;
+    }
+
     /// Lets all Devices wait, so that they share the next request.
-    public void pauseUntil(long nanos) {
-        pauseEndNanos = nanos;
+    public void pause(long nowNanos) {
+        pauseEndNanos = nowNanos + ExportBackoff.FIRST_NANOS;
     }
 
     public boolean isPaused(long nowNanos) {

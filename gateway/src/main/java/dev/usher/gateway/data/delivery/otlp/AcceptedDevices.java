@@ -71,7 +71,7 @@ final class AcceptedDevices {
     }
 
     void onSetAside(IpAddress device, long nowNanos) {
-        entries.replace(device, new Entry(false, nowNanos + APART_NANOS, false, null));
+        entries.replace(device, new Entry(false, nowNanos + APART_NANOS, true, null));
     }
 
     private void update(IpAddress device, long nowNanos, UnaryOperator<Entry> change) {

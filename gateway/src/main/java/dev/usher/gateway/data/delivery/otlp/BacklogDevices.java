@@ -79,7 +79,7 @@ final class BacklogDevices {
 
     boolean sharesAt(EndpointHealth endpoint, IpAddress device, long nowNanos) {
         return mayShare(device, nowNanos)
-                || endpoint.exports.overload.isPresent(nowNanos) && mayShareUnderOverload(device, nowNanos);
+                || endpoint.exports.overload.needsSharing(nowNanos) && mayShareUnderOverload(device, nowNanos);
     }
 
     boolean mayShareUnderOverload(IpAddress device, long nowNanos) {

@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.delivery.otlp;
 
+import dev.usher.gateway.core.verdict.Trouble;
+
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
@@ -65,12 +67,14 @@ public interface LogExporter {
             return outcome == ExchangeOutcome.THROTTLED || blamesDirector() && waitMillis >= 0;
         }
 
-        /// Whether it is 502, 503 or 504, by which OTLP asks to try again later.
+        /// Whether it is 502, 503 or 504, by which OTLP asks to try again, and names no time.
         boolean isUnavailable() {
-            return switch (outcome) {
-                case UNAVAILABLE, BUSY, FAILED, FAILED_FOR_NOW -> true;
-                default -> false;
-            };
+            return outcome == ExchangeOutcome.UNAVAILABLE || outcome == ExchangeOutcome.FAILED;
+        }
+
+        /// An acceptance without a body, such as Loki's, cannot tell of a partial success.
+        boolean mayHideRejections() {
+            return code.equals(Trouble.STATUS + 204);
         }
 
         boolean blamesDirector() {

@@ -91,7 +91,7 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean prepare(EndpointHealth target, boolean settled, long nowNanos) {
         pausedAt = isHeldBackAt(target) ? target : null;
-        if (pausedAt != null) {
+        if (device != null && devices.isHeldBack(device, target, nowNanos)) {
             devices.onDelayed(nowNanos);
         }
         return pausedAt == null && nowNanos - notBeforeNanos >= 0;

@@ -160,7 +160,7 @@ final class RefusalSearch {
         }
         // Where room is scarce, what other Devices have got through is no evidence either.
         throttled = refusal.answer.throttles()
-                || refusal.answer.isUnavailable() && refusal.director.overload.hadRoomAgain(nowNanos);
+                || refusal.answer.isUnavailable() && refusal.director.overload.wasAvailableAgain(nowNanos);
         wholeIsNext = refusal.answer.blamesDirector();
         suspects = refusal.messages;
         last = refusal;
@@ -267,7 +267,7 @@ final class RefusalSearch {
         firstAsideNanos = throttled ? firstAsideNanos : null;
         if (refusal.director.equals(director) || aloneNanos != null && firstRefused.containsKey(director)) {
             if (refusal.answer.blamesDirector()) {
-                director.overload.onRoomAgain(nowNanos);
+                director.overload.onRoomAgain(refusal.answer.isUnavailable(), nowNanos);
             }
             if (!refusal.answer.throttles()) {
                 director.onErratic(nowNanos);

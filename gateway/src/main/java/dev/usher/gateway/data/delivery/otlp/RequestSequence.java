@@ -115,6 +115,7 @@ abstract class RequestSequence {
         var sent = takeInFlight();
         if (answer.accepts()) {
             history.onAccepted(sent.nanos, callbacks.nowNanos());
+            history.overload.onAccepted(answer.mayHideRejections());
             confirm(sent, answer);
             merged = null;
             onAccepted.run();

@@ -40,7 +40,7 @@ final class SharedRequests extends RequestSequence {
         current = part;
         if (part != null) {
             var body = fit(part, parts::addFirst);
-            var repeated = history.overload.isPresent(callbacks.nowNanos())
+            var repeated = history.overload.needsSharing(callbacks.nowNanos())
                     ? devicesOf(part, MessageBatch::wasTried)
                     : List.<Device>of();
             send(part, body, () -> onAccepted(repeated), this::onRefused);
@@ -59,7 +59,7 @@ final class SharedRequests extends RequestSequence {
     private void onAccepted(List<Device> repeated) {
         long nowNanos = callbacks.nowNanos();
         for (var device : repeated) {
-            history.overload.onRoomAgain(nowNanos);
+            history.overload.onRoomAgain(true, nowNanos);
             history.overload.onSign(nowNanos);
             history.backoff.forget(device.key());
             device.backlog.onAcceptedUnderOverload(device.address, nowNanos);
@@ -93,8 +93,8 @@ final class SharedRequests extends RequestSequence {
         long waitNanos = answer.waitNanos(
                 answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,
                 sent.onlyDevice() == null ? WAIT_MAX : DeviceRequests.WAIT_MAX);
-        if (answer.isUnavailable() && history.overload.isPresent(nowNanos)) {
-            history.overload.pauseUntil(nowNanos + Math.min(waitNanos, WAIT_MAX.toNanos()));
+        if (answer.isUnavailable() && history.overload.needsSharing(nowNanos)) {
+            history.overload.pause(nowNanos);
         }
         for (var device : devicesOf(sent.part(), _ -> true)) {
             if (device.backlog.mayShare(device.address, nowNanos)) {

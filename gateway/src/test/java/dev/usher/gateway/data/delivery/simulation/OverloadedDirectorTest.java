@@ -73,4 +73,40 @@ class OverloadedDirectorTest {
 
         run.assertValidArrived();
     }
+
+    @Test
+    void aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone() {
+        var run = new ScriptedExports(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, 1);
+        run.status = messages -> {
+            if (run.world.random.nextBoolean()) {
+                return 503;
+            }
+            return messages.stream().allMatch(each -> each.device >= 4) ? 400 : 204;
+        };
+        run.sendFor(20, 4, 1);
+
+        run.sendFor(60, 8, 1);
+
+        assertThat(run.stored).isNotEmpty().allMatch(each -> each.device < 4);
+    }
+
+    @Test
+    void oneThrottledDeviceDoesNotMakeAnothersBadLinesLookLikeOverload() {
+        var run = new ScriptedExports(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, 1);
+        run.status = messages -> {
+            if (messages.stream().anyMatch(run.bad::contains)) {
+                return 503;
+            }
+            return run.world.time.millis() % 5000 < 2500 && messages.stream().anyMatch(each -> each.device == 1)
+                    ? 429
+                    : 200;
+        };
+        run.sendFor(10, 3, 1);
+
+        run.bad.addAll(run.send(0, 2));
+        run.sendFor(90, 3, 1);
+        run.pass(10);
+
+        assertThat(run.longestDelayMillis(device -> device == 0)).isLessThan(60_000);
+    }
 }

@@ -199,7 +199,7 @@ final class ScriptedExports {
                     ? 404
                     : status.applyAsInt(messages);
             requests.add(new Export(world.time.millis(), messages, code));
-            if (code == 200) {
+            if (code == 200 || code == 204) {
                 stored.addAll(messages);
                 messages.forEach(each -> storedMillis.putIfAbsent(each, world.time.millis()));
             }
