@@ -17,6 +17,9 @@ public final class SpoolOverflow implements Overflow {
     /// disk within half a second.
     public static final long WAIT_NANOS = Duration.ofMillis(300).toNanos();
 
+    /// With so few syslog messages left, a replay has nearly caught up.
+    public static final int NEARLY_REPLAYED = 1 << 16;
+
     private final RouteQueue queues;
     private final @Nullable IpAddress source;
     private final SpoolTurn turn;

@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// *Confined to one event loop.*
 public final class SyslogBacklog implements Backlog {
 
-    private static final int NEARLY_REPLAYED = 1 << 16;
-
     public final MessageQueue queue;
     public final Transfers transfers;
     public final Overflow overflow;
@@ -109,7 +107,7 @@ public final class SyslogBacklog implements Backlog {
     }
 
     public boolean awaitsReceipt() {
-        return sending != null || !pending.isEmpty();
+        return hasWritten() || !pending.isEmpty();
     }
 
     /// Whether it is idle but for suspect messages, which wait until a Director has taken others.
@@ -314,7 +312,8 @@ public final class SyslogBacklog implements Backlog {
                 return false;
             }
             if (owner.followsAnother() || isBehind()) {
-                return window.isEmpty();
+                // A connection is worth keeping, but a share in an export would keep its messages from moving.
+                return window.isEmpty() && receipt.isByteStream();
             }
             var batch = queue.next();
             if (!failures.mayWrite(current.transfer) || !transfers.writeNext(current.transfer)) {
@@ -475,7 +474,7 @@ public final class SyslogBacklog implements Backlog {
     @Override
     public boolean canWait(long messagesAhead) {
         boolean followsEvent = spooledEvent.isOpen() && queue.next().continuesEvent;
-        return !finishing && !followsEvent && !barrier.isSet() && messagesAhead <= NEARLY_REPLAYED;
+        return !finishing && !followsEvent && !barrier.isSet() && messagesAhead <= SpoolOverflow.NEARLY_REPLAYED;
     }
 
     @Override
