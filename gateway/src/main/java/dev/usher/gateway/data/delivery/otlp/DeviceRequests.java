@@ -90,7 +90,13 @@ final class DeviceRequests extends RequestSequence {
         }
         devices.onRefused(device, history, answer, nowNanos);
         boolean hasMore = !later.items().isEmpty() || devices.hasMore();
-        var refusal = new RefusalSearch.Refusal(history, answer, part.messages(), hasMore, sinceNanos);
+        var refusal = new RefusalSearch.Refusal(
+                history,
+                answer,
+                part.messages(),
+                hasMore,
+                sinceNanos,
+                answer.isTimeout() && history.hasAcceptedSince(sent.nanos() + 1));
         if (overloaded || devices.backlog.canSpool().getAsBoolean()) {
             delay(refusal);
             return;
@@ -190,7 +196,7 @@ final class DeviceRequests extends RequestSequence {
                 setAside(search, refusal);
             } else {
                 search.narrow();
-                delay(new RefusalSearch.Refusal(history, answer, 1, true, refusal.sinceNanos()));
+                delay(new RefusalSearch.Refusal(history, answer, 1, true, refusal.sinceNanos(), false));
             }
         });
     }

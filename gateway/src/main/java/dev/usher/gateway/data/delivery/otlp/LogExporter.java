@@ -1,10 +1,9 @@
 package dev.usher.gateway.data.delivery.otlp;
 
-import dev.usher.gateway.core.verdict.Trouble;
-
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.director.EndpointHealth;
@@ -75,6 +74,10 @@ public interface LogExporter {
         /// An acceptance without a body, such as Loki's, cannot tell of a partial success.
         boolean mayHideRejections() {
             return code.equals(Trouble.STATUS + 204);
+        }
+
+        boolean isTimeout() {
+            return code.equals(RejectionCause.DIRECTOR_TIMEOUT.code());
         }
 
         boolean blamesDirector() {

@@ -32,6 +32,9 @@ final class RefusalSearch {
     /// Beyond this, later messages no longer wait for the search, which the retry finishes.
     private static final long SEARCH_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
+    /// For so long after an acceptance, a Director counts as working.
+    private static final Duration ACCEPTING = Duration.ofSeconds(10);
+
     /// A prime above the number of messages in a request, so that each becomes a probe in turn.
     private static final long PROBE_STRIDE = 7919;
 
@@ -78,7 +81,14 @@ final class RefusalSearch {
 
     /// @param hasMore whether the Device has messages beyond those of the request
     /// @param sinceNanos since when the Director has refused the Device, also in other backlogs and beside others
-    record Refusal(ExportHistory director, LogExporter.Answer answer, int messages, boolean hasMore, long sinceNanos) {}
+    /// @param passedOver whether the request has timed out while later ones were accepted
+    record Refusal(
+            ExportHistory director,
+            LogExporter.Answer answer,
+            int messages,
+            boolean hasMore,
+            long sinceNanos,
+            boolean passedOver) {}
 
     /// @param replayed null for live messages, which are dropped
     RefusalSearch(@Nullable ReplayedQueue replayed, long nowNanos) {
@@ -144,7 +154,7 @@ final class RefusalSearch {
             return since != null && acceptedNanos != null && acceptedNanos - since >= 0;
         }
         // An outage that begins within a row of refused messages takes more of them for this long.
-        var time = Duration.ofSeconds(hasSpool || asideInARow == 0 ? 10 : 1);
+        var time = hasSpool || asideInARow == 0 ? ACCEPTING : Duration.ofSeconds(1);
         return asideLevel > 0
                 || since != null && director.hasAcceptedSince(since) && director.isAccepting(time, nowNanos);
     }
@@ -164,6 +174,12 @@ final class RefusalSearch {
         wholeIsNext = refusal.answer.blamesDirector();
         suspects = refusal.messages;
         last = refusal;
+        if (hasSpool && refusal.passedOver && refusal.director.isAccepting(ACCEPTING, nowNanos)) {
+            // Each further step costs a timeout.
+            limit = 1;
+            suspects = 0;
+            return refusal.messages == 1 ? Step.SET_ASIDE : Step.CONTINUE;
+        }
         if (refusal.messages == 1) {
             return onFirstRefused(refusal, nowNanos);
         }

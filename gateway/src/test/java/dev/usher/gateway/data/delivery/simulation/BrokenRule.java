@@ -8,10 +8,14 @@ import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.conversion.ConversionSupport;
 
 /// Loads the data plane and the simulation anew, with one method replaced by a constant. So the product needs no
 /// switches that turn its rules off.
@@ -52,16 +56,22 @@ final class BrokenRule extends ClassLoader {
 
     /// Runs a test of a class in this package, and returns what it throws.
     @Nullable
-    Throwable failureOf(Class<?> tests, String name) throws ReflectiveOperationException {
+    Throwable failureOf(Class<?> tests, String name, List<String> arguments) throws ReflectiveOperationException {
         loadClass(type);
         assertThat(applied).as("%s has a method %s", type, method).isTrue();
         var reloaded = loadClass(tests.getName());
         var constructor = reloaded.getDeclaredConstructor();
-        var test = reloaded.getDeclaredMethod(name);
+        var test = Stream.of(reloaded.getDeclaredMethods())
+                .filter(each -> each.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+        var values = IntStream.range(0, arguments.size())
+                .mapToObj(i -> ConversionSupport.convert(arguments.get(i), test.getParameterTypes()[i], this))
+                .toArray();
         constructor.setAccessible(true);
         test.setAccessible(true);
         try {
-            test.invoke(constructor.newInstance());
+            test.invoke(constructor.newInstance(), values);
             return null;
         } catch (InvocationTargetException thrown) {
             return thrown.getCause();

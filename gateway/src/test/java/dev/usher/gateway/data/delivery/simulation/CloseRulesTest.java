@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.data.director.CloseJudge.Manner;
 import dev.usher.gateway.data.director.CloseJudge.Ruling;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -255,7 +256,7 @@ class CloseRulesTest {
             awaitAnswer,          0, rsyslogThatHangsIsEjectedBeforeASpool
             """)
     void eachTestFailsWithoutItsRule(String rule, long result, String test) throws ReflectiveOperationException {
-        assertThat(new BrokenRule("delivery.tcp.CloseMachine." + rule, result).failureOf(getClass(), test))
+        assertThat(new BrokenRule("delivery.tcp.CloseMachine." + rule, result).failureOf(getClass(), test, List.of()))
                 .isInstanceOf(AssertionError.class);
     }
 

@@ -69,6 +69,8 @@ class DeliverySim {
             delivery.otlp.DeviceRequests.probe,        0, too many requests in an outage
             delivery.otlp.RefusalSearch.acceptsSince,  1, set aside in an outage
             delivery.otlp.LogExporter$Answer.throttles, 0, set aside although only throttled
+            delivery.replay.SyslogReplay.canAbort,     1, given up without a reason
+            delivery.otlp.RefusalSearch.hasLasted,     1, overtaken
             delivery.replay.MessageMoves.isDue,        0, delayed by another Device
             delivery.replay.MessageMoves.isBehind,     0, overtaken
             delivery.replay.MessageMoves.lacksRoom,    1, given up without a reason

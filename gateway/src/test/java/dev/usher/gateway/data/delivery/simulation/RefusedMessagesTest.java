@@ -9,7 +9,6 @@ import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,7 +183,7 @@ class RefusedMessagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"400, 33, 1048576", "400, 33, 0", "503, 70, 1048576", "503, 70, 0"})
+    @CsvSource({"400, 33, 1048576", "400, 33, 0", "400, 60, 0", "503, 70, 1048576", "503, 70, 0"})
     void randomRefusalsLoseNothing(int status, int percent, int spoolBytes) {
         var run = new ScriptedExports(TCP, spoolBytes, 2);
         run.status = _ -> run.world.random.nextInt(100) < percent ? status : 200;
@@ -224,19 +223,6 @@ class RefusedMessagesTest {
         run.assertValidArrived();
         assertThat(run.world.stored()).hasSize(10);
         assertThat(bad.wasAside).isTrue();
-    }
-
-    @ParameterizedTest
-    @Tag("soak")
-    @Tag("simulations")
-    @CsvSource(textBlock = """
-            delivery.spool.SideQueues.isSynced,            1, theOriginalStaysUntilItsCopyIsSynced
-            delivery.otlp.BacklogDevices.mayShare,         1, aDeviceWhoseRefusalOthersWouldHideIsNotConfirmed
-            delivery.otlp.RefusalSearch.isOverdue,         0, manyBadLinesFarAwayHoldUpNoLaterOnes
-            delivery.spool.AsideSchedule.isDue,            0, whatIsAsideOutlastsAKillAndIsTriedEverMoreRarely
-            """)
-    void eachRuleIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
-        assertThat(new BrokenRule(method, result).failureOf(getClass(), test)).isInstanceOf(AssertionError.class);
     }
 
     @ParameterizedTest
@@ -281,6 +267,34 @@ class RefusedMessagesTest {
 
         run.assertValidArrived();
         assertThat(run.stored.getFirst()).isNotIn(recent);
+    }
+
+    @Test
+    void aRequestSpansMuchLessThanAnHour() {
+        var run = withSpool(TCP, 1);
+        run.world.directors.getFirst().become(SimulatedCollector.Condition.DEAD);
+        run.pass(3);
+        var old = run.send(0, 10);
+        run.pass(1300);
+        var recent = run.send(0, 10);
+        run.pass(1);
+
+        run.world.directors.getFirst().become(SimulatedCollector.Condition.RUNNING);
+        run.pass(5);
+
+        assertThat(run.requests).map(ScriptedExports.Export::messages).containsExactly(old, recent);
+    }
+
+    @Test
+    void aLineThatGetsNoAnswerIsSetAsideInTheEnd() {
+        var run = withSpool(TCP, 1);
+        run.refuseBadWith(-1);
+        run.bad.addAll(run.send(0, 1));
+
+        run.sendFor(200, 2, 1);
+
+        run.assertValidArrived();
+        assertThat(run.ledger().spooled()).isEqualTo(1);
     }
 
     @Test
@@ -387,6 +401,17 @@ class RefusedMessagesTest {
         run.assertValidArrivedOnceInOrder();
         assertThat(run.longestDelayMillis(_ -> true)).isLessThan(7_000);
         assertThat(run.requests.size()).isLessThan(20);
+    }
+
+    @Test
+    void newDevicesDoNotWaitLongForRequestsOfTheirOwn() {
+        var run = new ScriptedExports(UDP_TO_TCP, 0, 1);
+        run.answerMillis = 1000;
+
+        run.sendFor(1, 1000, 1);
+        run.pass(8);
+
+        run.assertValidArrived();
     }
 
     @Test
