@@ -119,7 +119,9 @@ class KindsOfDirectorsTest {
 
         send(gateway, 7);
 
-        assertThat(gateway.counters.balance().waiting()).as("about 3 s").isBetween(40L, 70L);
+        assertThat(gateway.counters.balance().waiting())
+                .as("3 s, and the rest of the oldest batch")
+                .isBetween(60L, 85L);
     }
 
     private static void send(SimulatedProcess gateway, int seconds) {
