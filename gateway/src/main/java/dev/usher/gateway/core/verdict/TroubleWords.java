@@ -56,8 +56,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         words.template,
                         trouble.lost()
                                 ? "They accept other messages. Check these at their sender, or the Directors' limits."
-                                : "The messages are kept. Check the service's path and headers,"
-                                        + " and the Directors' limits.")
+                                : "The messages are kept. Check the Directors' load and limits,"
+                                        + " and the service's path and headers.")
                 : words;
     }
 

@@ -9,16 +9,22 @@ public final class ExportOverload {
     /// For so long after a sign of overload, Devices share requests although they are refused.
     public static final long SHARING_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private static final long ROOM_NANOS = Duration.ofSeconds(15).toNanos();
+    /// For so long an acceptance shows that it has some room.
+    public static final long ROOM_NANOS = Duration.ofSeconds(15).toNanos();
 
     private volatile @Nullable Long roomEndNanos;
     private volatile @Nullable Long availableEndNanos;
     private volatile @Nullable Long sharingEndNanos;
     private volatile @Nullable Long pauseEndNanos;
-    private volatile boolean mayHideRejections;
+    private volatile boolean mayHideRejections = true;
 
     public void onAccepted(boolean mayHide) {
         mayHideRejections = mayHide;
+    }
+
+    /// By its last acceptance; true before the first.
+    public boolean mayHideRejections() {
+        return mayHideRejections;
     }
 
     /// Notes that it has accepted the very messages with which it had failed.

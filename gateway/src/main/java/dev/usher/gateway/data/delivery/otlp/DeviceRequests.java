@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.delivery.otlp;
 
+import dev.usher.gateway.data.director.ExportOverload;
+
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.ExportBackoff;
@@ -84,6 +86,7 @@ final class DeviceRequests extends RequestSequence {
         long sinceNanos = devices.refusedSince(device, endpoint, nowNanos);
         boolean overloaded = answer.isUnavailable()
                 && history.hasAcceptedSince(sinceNanos)
+                && history.hasAcceptedSince(nowNanos - ExportOverload.ROOM_NANOS)
                 && devices.mayShareUnderOverload(device, nowNanos);
         if (overloaded) {
             history.overload.onSign(nowNanos);

@@ -3,7 +3,6 @@ package dev.usher.gateway.data.delivery.otlp;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
-import dev.usher.gateway.data.delivery.queue.BacklogOwner;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
 import java.time.Duration;
@@ -164,7 +163,7 @@ final class LogExport {
                 }
             } else if (permits.tryAcquire()) {
                 granted.add(part);
-            } else if (!canWait(devices.backlog.owner())) {
+            } else if (!canWait(devices)) {
                 // The other half stays alone, so that ever fewer Devices wait.
                 var host = granted.isEmpty() ? rest : granted.get(dealt++ % Math.ceilDiv(granted.size(), 2));
                 host.addAll(part);
@@ -180,7 +179,13 @@ final class LogExport {
         return own;
     }
 
-    private boolean canWait(BacklogOwner owner) {
+    /// Waiting in a spool costs only time, while a hidden rejection is a loss.
+    private boolean canWait(BacklogDevices devices) {
+        boolean safe = devices.replayed != null || devices.backlog.canSpool().getAsBoolean();
+        if (safe && endpoint.exports.overload.mayHideRejections()) {
+            return true;
+        }
+        var owner = devices.backlog.owner();
         return !endpoint.exports.onNoOwnRequest(callbacks.nowNanos()) && !owner.isCritical() && !owner.isClosing();
     }
 

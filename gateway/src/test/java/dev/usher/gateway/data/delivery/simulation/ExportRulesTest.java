@@ -38,7 +38,7 @@ class ExportRulesTest {
         director.ExportOverload.needsSharing,           0, devicesShareTheFewRequests TCP 0 8 0
         director.ExportOverload.isPaused,               0, devicesShareTheFewRequests TCP 0 8 0
         director.ExportOverload.wasAvailableAgain,      0, mostMessagesArriveWithinAMinute 503 12300
-        director.ExportOverload.onAccepted,             0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
+        delivery.otlp.LogExporter$Answer.mayHideRejections, 0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
         delivery.otlp.RefusalSearch.triesWhole,         0, mostMessagesArriveWithinAMinute 429 370
         delivery.otlp.AcceptedDevices$Entry.isSearched, 0, aLineThatAlwaysGetsTheSameAnswerIsStillFound
         """)

@@ -415,6 +415,18 @@ class RefusedMessagesTest {
     }
 
     @Test
+    void withASpoolManyDevicesWaitForAnAnswerThatHidesNothing() {
+        var run = withSpool(TCP, 1);
+        run.answerMillis = 1000;
+        run.status = messages -> messages.stream().allMatch(each -> each.device % 10 == 0) ? 400 : 204;
+
+        run.sendFor(1, 600, 1);
+        run.pass(30);
+
+        assertThat(run.stored).hasSize(540).noneMatch(each -> each.device % 10 == 0);
+    }
+
+    @Test
     void aDirectorThatDoesNotAnswerIsNamed() {
         var run = withSpool(TCP, 1);
         run.status = _ -> -1;
