@@ -1,10 +1,9 @@
 package dev.usher.gateway.data.delivery.otlp;
 
-import dev.usher.gateway.data.director.ExportOverload;
-
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.ExportBackoff;
+import dev.usher.gateway.data.director.ExportOverload;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -74,6 +73,8 @@ final class DeviceRequests extends RequestSequence {
             search.onAccepted(history, part.messages(), callbacks.nowNanos());
         }
         if (whole) {
+            // Its refusals at other Directors are over too, and must not count as evidence in a later outage.
+            directors().selectable().forEach(each -> each.exports.backoff.forget(key));
             devices.onAccepted(device, callbacks.nowNanos());
         }
     }

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
+import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportHistory;
 import java.util.LinkedHashSet;
@@ -152,6 +153,10 @@ abstract class RequestSequence {
             queue.onAccepted(item.batch(), own, endpoint.director());
             item.share().openBatches--;
         }
+    }
+
+    final DirectorSelector directors() {
+        return target.directors();
     }
 
     /// Makes the backlogs leave the Director.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,19 @@ class DeliverySim {
     @Tag("simulations")
     void manySchedulesKeepEveryPromise() {
         simulate(Integer.getInteger("delivery.schedules", 50_000));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "24163, an acceptance before a long outage",
+        "26350, giving up what is unwritten",
+        "60336, a spool that takes some returned batches",
+        "93401, a drain during the last replay with resend off",
+        "95381, a line with 429 before others that are aside",
+        "159694, an old refusal at another Director"
+    })
+    void aRareScheduleKeepsEveryPromise(long seed, String situation) {
+        assertThatCode(() -> DeliverySimulation.run(seed, null)).as(situation).doesNotThrowAnyException();
     }
 
     @Test

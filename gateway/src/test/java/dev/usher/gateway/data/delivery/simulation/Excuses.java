@@ -94,14 +94,7 @@ final class Excuses {
 
     /// Concerns what is in the spool. Of its datagrams in doubt, a replay that ends keeps only the last.
     void onRewind() {
-        var spooled = new LinkedHashSet<>(world.stored());
-        if (diskFails()) {
-            // The spool also replays what it has yet to write.
-            audit.messages().stream()
-                    .filter(each -> each.waited && isNeeded(each))
-                    .forEach(spooled::add);
-        }
-        for (var each : spooled) {
+        for (var each : inSpool()) {
             // A move to another queue may be under way, which leaves both copies.
             each.rewound |= each.sends > 0 || world.exportAudit.hadRefusals();
             if (each.sentByUdp) {
@@ -111,9 +104,25 @@ final class Excuses {
         }
     }
 
+    /// The spool also replays what it has yet to write.
+    private Set<Message> inSpool() {
+        var spooled = new LinkedHashSet<>(world.stored());
+        if (diskFails()) {
+            audit.messages().stream()
+                    .filter(each -> (each.sends == 0 || each.waited) && mayBeHeld(each))
+                    .forEach(spooled::add);
+        }
+        return spooled;
+    }
+
+    /// A search keeps what it has delivered in the spool, until the refused messages beside it have left.
+    private boolean mayBeHeld(Message message) {
+        return isNeeded(message) || message.waited && world.exportAudit.hadRefusals();
+    }
+
     /// The replay of a listener that ends still sends what it has read.
     void onListenerEnds() {
-        world.stored().forEach(each -> each.rewound = true);
+        inSpool().forEach(each -> each.rewound = true);
         onRewind();
     }
 
@@ -158,12 +167,8 @@ final class Excuses {
     void onLossCounted() {
         world.exportAudit.onLossCounted();
         if (diskFails()) {
-            // A search keeps what it has delivered in the spool, until the refused messages beside it have left.
             var stored = world.stored();
-            audit.allowCountedLoss(
-                    each -> (isNeeded(each) || each.waited && world.exportAudit.hadRefusals())
-                            && !stored.contains(each),
-                    "in memory while the disk fails");
+            audit.allowCountedLoss(each -> mayBeHeld(each) && !stored.contains(each), "in memory while the disk fails");
         }
         if (!setup.hasSpool() && setup.transport() != SimulatedSetup.Transport.TCP) {
             excuseExpired(setup.copy() ? 0 : SimulatedSetup.QUEUE_MILLIS);

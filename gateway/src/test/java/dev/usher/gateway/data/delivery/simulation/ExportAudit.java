@@ -295,7 +295,8 @@ final class ExportAudit {
             }
             left += stored.contains(each) || each.invalid ? each.copiesMax : 0;
         }
-        return held <= left && audit.messages().stream().anyMatch(each -> each.invalid && !each.read);
+        return held <= left
+                && audit.messages().stream().anyMatch(each -> each.invalid && (!each.read || stored.contains(each)));
     }
 
     /// A search needs the Director to accept something while it runs, which takes some seconds after a fault.
