@@ -46,6 +46,7 @@ public final class SpoolReader {
     private boolean foundMore;
     private boolean stopped;
     private int rewinds;
+    private long appendedAtRead;
 
     /// The queue's [SpoolQueue#liftedBarriers] when the last read began.
     private long liftedBarriers;
@@ -112,6 +113,7 @@ public final class SpoolReader {
             return reading;
         }
         reading = true;
+        appendedAtRead = queue.appendedMessages();
         liftedBarriers = queue.liftedBarriers();
         boolean consume = head != null;
         int rewindsBefore = rewinds;
@@ -149,9 +151,10 @@ public final class SpoolReader {
         return stopped || exhausted && liftedBarriers == queue.liftedBarriers();
     }
 
-    /// False if the last read has found nothing, or it reads no more.
+    /// False if the last read has found nothing, or it reads no more. A Device's queue can also grow while refused
+    /// messages leave no room to read, and its search needs the newest message then.
     boolean hasUnread() {
-        return foundMore && !stopped;
+        return !stopped && (foundMore || queue.id.device() != null && queue.appendedMessages() > appendedAtRead);
     }
 
     /// Whether a read has found nothing more, now or earlier.

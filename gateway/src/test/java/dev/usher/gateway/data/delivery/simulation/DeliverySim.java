@@ -32,6 +32,7 @@ class DeliverySim {
     @CsvSource({
         "24163, an acceptance before a long outage",
         "26350, giving up what is unwritten",
+        "30668, a new message behind a full window of refused ones",
         "60336, a spool that takes some returned batches",
         "93401, a drain during the last replay with resend off",
         "95381, a line with 429 before others that are aside",

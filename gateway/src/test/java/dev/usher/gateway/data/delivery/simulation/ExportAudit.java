@@ -246,6 +246,8 @@ final class ExportAudit {
         MessageAudit.require(
                 message.invalid
                         || devices.get(message.device).reasons.contains(Reason.INVALID_MESSAGE)
+                        || world.store.randomRejectionPercent > 0
+                                && devices.get(message.device).reasons.contains(Reason.RANDOM)
                         || lastAcceptedMillis >= message.receivedMillis,
                 "set aside in an outage",
                 message);
