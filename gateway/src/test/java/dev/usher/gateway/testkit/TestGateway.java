@@ -411,6 +411,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// Runs `task` on the one event loop, which is blocked meanwhile.
     public void runOnEventLoop(Runnable task) {
+        assertThat(options.eventLoops).as("event loops").isOne();
         eventLoops.next().execute(task);
     }
 

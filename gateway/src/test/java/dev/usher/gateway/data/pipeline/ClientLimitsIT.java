@@ -266,6 +266,7 @@ class ClientLimitsIT {
         var settings = new LoadSheddingSettings(Duration.ofMillis(byHeap ? 0 : 1), 90);
         try (var gateway = listener("protocol: http")
                         .loadShedding(settings, heapFull)
+                        .eventLoops(1)
                         .start();
                 var heavy = RawClient.connect(gateway.port());
                 var light = RawClient.connectFrom("127.0.0.2", gateway.port())) {

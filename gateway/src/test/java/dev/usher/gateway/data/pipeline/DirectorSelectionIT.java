@@ -325,6 +325,7 @@ class DirectorSelectionIT {
     void aNewSnapshotDuringAuthorisationDoesNotMixUpRequests() throws Exception {
         for (int i = 0; i < 5; i++) {
             try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"), unresponsive())
+                            .eventLoops(1)
                             .start();
                     var victim = RawClient.connect(gateway.port());
                     var client = RawClient.connect(gateway.port())) {

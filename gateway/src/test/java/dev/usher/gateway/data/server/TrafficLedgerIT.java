@@ -67,6 +67,7 @@ class TrafficLedgerIT {
     void aRecreatedClusterStartsWithoutCountsOnAnEventLoopThatMissedItsDeletion() throws IOException {
         try (var gateway = TestGatewayOptions.with(StubDirector.answering("one"))
                         .withHealthChecks()
+                        .eventLoops(1)
                         .start();
                 var client = RawClient.connect(gateway.port())) {
             client.get("/");

@@ -60,7 +60,10 @@ class ConnectionCloseIT {
     @Test
     void aNewDirectorConnectionDoesNotGetTheEventOfAClosedOne() throws Exception {
         try (var director = new SocketDirector("one");
-                var gateway = TestGatewayOptions.with().directors(director).start();
+                var gateway = TestGatewayOptions.with()
+                        .directors(director)
+                        .eventLoops(1)
+                        .start();
                 var first = RawClient.connect(gateway.port());
                 var second = RawClient.connect(gateway.port());
                 var leaving = RawClient.connect(gateway.port())) {

@@ -35,7 +35,7 @@ class SyslogConfirmationIT {
     @ParameterizedTest
     @ValueSource(strings = {"<13>a\n", "5 <13>a"})
     void aDirectorThatEndsItsOutputUnaskedHasNotConfirmed(String message) throws IOException {
-        try (var gateway = gateway("");
+        try (var gateway = gateway("").start();
                 var device = connect(gateway.port())) {
             write(device, message);
             var connection = first.accept();
@@ -51,7 +51,7 @@ class SyslogConfirmationIT {
     /// Its kernel sends the same FIN as for a half-close.
     @Test
     void aDirectorThatDiesAfterItHasReadEverythingHasNotConfirmed() throws IOException {
-        try (var gateway = gateway("");
+        try (var gateway = gateway("").start();
                 var device = connect(gateway.port())) {
             write(device, "a\n");
             expect(first.accept(), "a\n");
@@ -64,7 +64,9 @@ class SyslogConfirmationIT {
 
     @Test
     void aPauseOfTheGatewayTimesNoDirectorOut() throws IOException {
-        try (var gateway = gateway(", messages: {confirm_interval: 100ms, confirm_timeout: 2s}");
+        try (var gateway = gateway(", messages: {confirm_interval: 100ms, confirm_timeout: 2s}")
+                        .eventLoops(1)
+                        .start();
                 var device = connect(gateway.port())) {
             write(device, "a\nhalf of ");
             try (var connection = first.accept()) {
@@ -88,11 +90,10 @@ class SyslogConfirmationIT {
         gateway.awaitReauthorised();
     }
 
-    private TestGateway gateway(String settings) {
+    private TestGatewayOptions gateway(String settings) {
         return TestGatewayOptions.with()
                 .directors(first, second)
                 .ticker(time)
-                .listener("protocol: tcp, framing: auto" + settings)
-                .start();
+                .listener("protocol: tcp, framing: auto" + settings);
     }
 }

@@ -182,7 +182,7 @@ class SyslogFailoverIT {
     /// the same descriptor, and then the event of the old one.
     @Test
     void aResetThatComesTogetherWithAMessageEjectsNoOtherDirector() throws Exception {
-        try (var gateway = gateway("").start();
+        try (var gateway = gateway("").eventLoops(1).start();
                 var device = connect(gateway.port())) {
             var breaking = unreadAt(first, device, "a\n");
             var blocked = new CompletableFuture<Void>();
