@@ -48,8 +48,8 @@ public interface Overflow {
         return false;
     }
 
-    /// Whether `device` has earlier messages in a queue of its own, as Directors refuse or throttle it.
-    default boolean hasOwnQueue(Backlog backlog, IpAddress device) {
+    /// Whether `device` has earlier messages that the spool keeps apart, as Directors refuse or throttle it.
+    default boolean wasMoved(Backlog backlog, IpAddress device) {
         return false;
     }
 

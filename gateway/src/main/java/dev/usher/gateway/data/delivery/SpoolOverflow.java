@@ -45,13 +45,13 @@ public final class SpoolOverflow implements Overflow {
         return queue.messagesAhead(source) > 0
                 || !turn.isFirstAt(queue)
                 || source == null
-                        && !queue.deviceQueues().isEmpty()
-                        && backlog.nextHasSource(device -> hasOwnQueue(backlog, device));
+                        && !queue.deviceQueues.isEmpty()
+                        && backlog.nextHasSource(device -> wasMoved(backlog, device));
     }
 
     @Override
-    public boolean hasOwnQueue(Backlog backlog, IpAddress device) {
-        return queue(backlog).messagesInDeviceQueue(device) > 0;
+    public boolean wasMoved(Backlog backlog, IpAddress device) {
+        return queue(backlog).messagesInDeviceQueues(device) > 0;
     }
 
     /// A silent Director stays in rotation if no other answers, but the spool is safer.

@@ -1,9 +1,10 @@
 package dev.usher.gateway.data.delivery.replay;
 
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
-import dev.usher.gateway.data.delivery.spool.QueueName;
+import dev.usher.gateway.data.delivery.spool.DeviceQueues;
 import dev.usher.gateway.data.delivery.spool.SideQueues;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
@@ -14,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Moves messages out of the queue that a [SyslogReplay] reads: aside if they stay refused, and to a queue of their
-/// Device if refusals delay it. The spool is read and deleted in order, so they would else hold up all Devices.
+/// Moves messages out of the queue that a [SyslogReplay] reads: aside if they stay refused, and to the
+/// [DeviceQueues] if refusals delay their Device. A queue is read and deleted in order, so they would else hold up all.
 /// *Confined to one event loop.*
 final class MessageMoves implements ReplayedQueue {
 
@@ -27,13 +28,20 @@ final class MessageMoves implements ReplayedQueue {
 
     private static final int KEPT_MAX = 4096;
 
+    /// A pass writes a shared queue anew. While nothing else asks for one, the passes keep to 1 MB a second.
+    private static final long PASS_NANOS_PER_BYTE = 1000;
+
     private final SpoolReader reader;
     private final SpoolQueue queue;
     private final SideQueues sideQueues;
     private final Set<IpAddress> acceptedDevices = new HashSet<>();
+    private final Ticker ticker;
+    private final long begunNanos;
     private long lastMove;
 
-    MessageMoves(SpoolReader reader) {
+    MessageMoves(SpoolReader reader, Ticker ticker) {
+        this.ticker = ticker;
+        this.begunNanos = ticker.nanos();
         this.reader = reader;
         this.queue = reader.queue;
         this.sideQueues = reader.spool.sideQueues;
@@ -45,9 +53,12 @@ final class MessageMoves implements ReplayedQueue {
         if (queue.id.isAside()) {
             return Math.min(roundBytes / 4, queue.segmentBytes() / 32) + 1;
         }
+        if (queue.id.isShared()) {
+            return roundBytes / (queue.deviceQueues.hasTurn(queue.id) ? 2 : 8);
+        }
         return queue.id.isMain()
                 ? roundBytes
-                : roundBytes / Math.max(1, queue.deviceQueues().size() * (acceptedDevices.isEmpty() ? 4 : 1)) + 1;
+                : roundBytes / Math.max(1, queue.deviceQueues.ownCount() * (acceptedDevices.isEmpty() ? 4 : 1)) + 1;
     }
 
     /// False once enough has given way.
@@ -56,16 +67,16 @@ final class MessageMoves implements ReplayedQueue {
         return !queue.id.isAside() || !aside.isLastTry(queue) || aside.givesWay(queue);
     }
 
-    /// Whether `device` has earlier messages in a queue of its own.
+    /// Whether `device` has earlier messages in one of the [DeviceQueues].
     boolean isBehind(IpAddress device) {
-        return queue.messagesInDeviceQueue(device) > 0;
+        return queue.messagesInDeviceQueues(device) > 0;
     }
 
     /// Whether the messages of `device` are to move, and so must not be sent.
     ///
     /// @param full whether the replay has no room to read on
     boolean isDue(IpAddress device, SyslogBacklog backlog, boolean full, boolean finishing) {
-        if (queue.id.device() != null || backlog.isIdle() || backlog.receipt().isByteStream()) {
+        if (!mayMoveDevices(finishing) || backlog.isIdle() || backlog.receipt().isByteStream()) {
             return false;
         }
         boolean due = isBehind(device)
@@ -75,7 +86,26 @@ final class MessageMoves implements ReplayedQueue {
                         || backlog.hasWaiting() && backlog.ageNanos() >= BEHIND_NANOS_MAX
                 : backlog.transfers.refusedNanos() >= (finishing ? 0 : REFUSED_NANOS_MAX)
                         || queue.id.isAside() && (finishing || !reader.spool.aside.isRetried(queue, device));
-        return due && !lacksRoom() && sideQueues.canMove(queue, targetOf(device));
+        return due
+                && !lacksRoom()
+                && sideQueues.canMove(queue)
+                && (queue.id.isAside() || sideQueues.hasQueueFor(queue, device, finishing));
+    }
+
+    private boolean mayMoveDevices(boolean finishing) {
+        if (!queue.id.isShared()) {
+            return queue.id.device() == null;
+        }
+        // What has left the queue stays on disk until the messages before it have moved on.
+        boolean hasGaps = lastMove > 0 || !acceptedDevices.isEmpty();
+        return finishing ? hasGaps : queue.deviceQueues.hasTurn(queue.id) && (hasGaps || isPassDue());
+    }
+
+    /// Devices that the Director would accept may wait further back in the queue.
+    private boolean isPassDue() {
+        return queue.endsPass
+                || queue.hasAdopted()
+                || ticker.nanos() - begunNanos >= queue.bytes() * PASS_NANOS_PER_BYTE;
     }
 
     /// Whether a listener that ends gains nothing by waiting for `backlog`.
@@ -97,13 +127,11 @@ final class MessageMoves implements ReplayedQueue {
         if (backlogs.stream().allMatch(backlog -> backlog.reader() == null)) {
             var batches = new ArrayList<SpoolBatch>();
             backlogs.forEach(backlog -> batches.addAll(backlog.queue.takeWaitingForSpool()));
-            lastMove = sideQueues.move(queue, targetOf(device), batches);
+            lastMove = queue.id.isAside()
+                    ? sideQueues.move(queue, queue.id.nextAside(), batches)
+                    : sideQueues.moveDevice(queue, device, batches);
             backlogs.forEach(SyslogBacklog::advance);
         }
-    }
-
-    private QueueName targetOf(IpAddress device) {
-        return queue.id.isAside() ? queue.id.nextAside() : queue.id.ofDevice(device);
     }
 
     long lastMove() {
@@ -114,7 +142,14 @@ final class MessageMoves implements ReplayedQueue {
         return sideQueues.isSynced(lastMove);
     }
 
+    private void endPassAtEnd() {
+        if (queue.id.isShared() && queue.deviceQueues.hasTurn(queue.id) && lastMove > 0 && !hasUnread()) {
+            queue.endsPass = true;
+        }
+    }
+
     void runPeriodicTasks() {
+        endPassAtEnd();
         if (!areSynced()) {
             sideQueues.syncSoon();
         }
@@ -152,7 +187,7 @@ final class MessageMoves implements ReplayedQueue {
 
     @Override
     public boolean canSetAside() {
-        return sideQueues.canMove(queue, queue.id.nextAside());
+        return sideQueues.canMove(queue);
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class SyslogReplay extends Replay {
         this.settings = Objects.requireNonNull(listener.syslog());
         this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
         this.framing = framing;
-        this.moves = new MessageMoves(reader);
+        this.moves = new MessageMoves(reader, ticker);
         this.transport = environment.transport();
     }
 

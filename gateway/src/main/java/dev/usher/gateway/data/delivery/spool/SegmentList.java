@@ -31,7 +31,7 @@ final class SegmentList {
     /// For each segment that could not be opened or read the last time, the second of its first failure.
     private final Map<SegmentName, Long> failingSince = new HashMap<>();
 
-    private final boolean main;
+    private final boolean readsLittle;
 
     /// What was moved or given up, and is still in these segments.
     private long leftMessages;
@@ -39,7 +39,7 @@ final class SegmentList {
     private long leftBytes;
 
     SegmentList(SpoolDisk disk, QueueName queue) {
-        this.main = queue.isMain();
+        this.readsLittle = !queue.isMain() && !queue.isShared();
         this.disk = disk;
         this.writer = new SegmentWriter(disk, queue, segments);
     }
@@ -125,7 +125,7 @@ final class SegmentList {
     }
 
     private SpoolChunk read(Segment segment, boolean consume) throws IOException {
-        var part = main ? segment.peek() : segment.peek(SIDE_READ_BYTES);
+        var part = readsLittle ? segment.peek(SIDE_READ_BYTES) : segment.peek();
         failingSince.remove(segment.name);
         if (consume || part.batches().isEmpty()) {
             segment.advancePast(part);

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Moves messages between the queues of a spool: to that of one Device, so that they hold up no other, or aside.
+/// Moves messages between the queues of a spool: to [DeviceQueues], so that they hold up no others, or aside.
 ///
 /// A move appends a copy. The original is deleted in its turn, once the copy is synced, and the two count as one
 /// message meanwhile. *Thread-safe:* the monitor keeps a queue from being removed while it gets a copy.
@@ -17,6 +17,7 @@ public final class SideQueues {
     private final SpoolDisk disk;
     private final Map<String, SpoolQueue> queues;
     private final SpoolSync sync;
+    private final int deviceQueuesMax;
     private volatile long moves;
     private volatile long syncedMoves;
 
@@ -25,7 +26,8 @@ public final class SideQueues {
 
     private long awaitedMoves;
 
-    SideQueues(SpoolDisk disk, Map<String, SpoolQueue> queues, SpoolSync sync) {
+    SideQueues(SpoolDisk disk, Map<String, SpoolQueue> queues, SpoolSync sync, int deviceQueuesMax) {
+        this.deviceQueuesMax = deviceQueuesMax;
         this.disk = disk;
         this.queues = queues;
         this.sync = sync;
@@ -40,18 +42,27 @@ public final class SideQueues {
     private synchronized SpoolQueue create(QueueName name) {
         var main = name.isMain() ? null : queue(name.target());
         var queue = queues.computeIfAbsent(name.toString(), _ -> new SpoolQueue(disk, name, main));
-        if (name.device() != null) {
-            queue.main().ofDevices.put(name.device(), queue);
-        }
+        queue.deviceQueues.add(queue);
         return queue;
     }
 
     /// A move needs no room, as it frees as much.
-    public boolean canMove(SpoolQueue from, QueueName to) {
-        var ofDevices = from.main().ofDevices;
-        return from.isWritable()
-                && disk.pendingBytes.get() < SpoolDisk.PENDING_BYTES_MAX / 2
-                && (to.device() == null || ofDevices.size() < DEVICE_QUEUES_MAX || ofDevices.containsKey(to.device()));
+    public boolean canMove(SpoolQueue from) {
+        return from.isWritable() && disk.pendingBytes.get() < SpoolDisk.PENDING_BYTES_MAX / 2;
+    }
+
+    /// Whether one of the [DeviceQueues] takes messages of `device` now.
+    ///
+    /// @param finishing whether the listener ends, so that no shared queue will become empty
+    public boolean hasQueueFor(SpoolQueue from, IpAddress device, boolean finishing) {
+        var queue = queues.get(
+                from.deviceQueues.targetOf(from.id, device, deviceQueuesMax).toString());
+        return queue == null || queue.sources.takes(device) && (finishing || !queue.endsPass);
+    }
+
+    /// Like [#move], to one of the [DeviceQueues].
+    public synchronized long moveDevice(SpoolQueue from, IpAddress device, List<SpoolBatch> batches) {
+        return move(from, from.deviceQueues.targetOf(from.id, device, deviceQueuesMax), batches);
     }
 
     /// @param batches messages that the replay of `from` has read, and has not confirmed
@@ -109,20 +120,19 @@ public final class SideQueues {
     /// Forgets the queues of Devices that have caught up. To be called on the spool's thread.
     void removeEmpty() {
         for (var queue : queues.values()) {
-            var device = queue.id.device();
-            if (device != null && queue.segments.all().isEmpty() && tryRemove(queue, device)) {
+            if (queue.id.isOfDevices() && queue.segments.all().isEmpty() && tryRemove(queue)) {
                 disk.storage.tryDelete(disk.folder.resolve(queue.name));
             }
         }
     }
 
-    private synchronized boolean tryRemove(SpoolQueue queue, IpAddress device) {
+    private synchronized boolean tryRemove(SpoolQueue queue) {
         boolean unused = queue.segments.firstAwaited == null
                 && queue.messagesAhead(null) == 0
                 && queue.replayPermit.tryAcquire();
         if (unused) {
             queues.remove(queue.name);
-            queue.main().ofDevices.remove(device);
+            queue.deviceQueues.remove(queue);
         }
         return unused;
     }

@@ -73,7 +73,7 @@ public final class Spool {
         this.folder = folder;
         this.disk = new SpoolDisk(folder.path(), environment, this::publish);
         this.sync = new SpoolSync(disk, queues.values());
-        this.sideQueues = new SideQueues(disk, queues, sync);
+        this.sideQueues = new SideQueues(disk, queues, sync, environment.deviceQueuesMax());
         this.aside = new AsideSchedule(disk, queues.values(), environment.ticker());
         this.requests = new SpoolRequests(disk, queues.values(), aside, environment.ticker());
         resize(sizeBytes);
@@ -84,7 +84,8 @@ public final class Spool {
     static SpoolEnvironment environment(
             SpoolStorage storage, SpoolFolder folder, SpoolOwner gateway, Ticker ticker, RandomGenerator random) {
         var lockFile = new PosixLockFile(folder.path(), gateway);
-        return new SpoolEnvironment(storage, lockFile, new PlatformSpoolThreads(), ticker, random, LOG);
+        return new SpoolEnvironment(
+                storage, lockFile, new PlatformSpoolThreads(), ticker, random, LOG, SideQueues.DEVICE_QUEUES_MAX);
     }
 
     void startChecks() {
@@ -298,13 +299,18 @@ public final class Spool {
         long oldest = Long.MAX_VALUE;
         // A message that another process has moved must show in its Device's queue before the main one seems empty.
         for (var queue : queues()) {
-            if (!queue.id.isMain()) {
+            if (!queue.id.isMain() && !queue.id.isShared()) {
                 long ofQueue = queue.publish();
                 oldest = queue.id.isAside() ? oldest : Math.min(oldest, ofQueue);
             }
         }
         for (var queue : queues()) {
-            oldest = queue.id.isMain() ? Math.min(oldest, queue.publish()) : oldest;
+            if (queue.id.isMain()) {
+                for (var shared : queue.deviceQueues.shared()) {
+                    oldest = Math.min(oldest, shared.publish());
+                }
+                oldest = Math.min(oldest, queue.publish());
+            }
         }
         sideQueues.publish();
         aside.publish();

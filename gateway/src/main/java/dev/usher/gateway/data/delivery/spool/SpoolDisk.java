@@ -202,9 +202,9 @@ final class SpoolDisk {
 
             log.log(
                     System.Logger.Level.WARNING,
-                    "spool {0}: {1} messages are lost: {2}",
+                    "spool {0}: {1} lost: {2}",
                     folder,
-                    Long.toString(messages),
+                    messages == 1 ? "1 message is" : messages + " messages are",
                     reason);
         }
     }

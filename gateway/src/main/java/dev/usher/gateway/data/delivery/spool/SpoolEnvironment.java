@@ -6,10 +6,12 @@ import java.util.random.RandomGenerator;
 /// All that a running spool takes from the operating system, so that a simulation can replace it.
 ///
 /// @param random must be unpredictable
+/// @param deviceQueuesMax how many Devices of a target may have a queue of their own
 record SpoolEnvironment(
         SpoolStorage storage,
         SpoolLockFile lockFile,
         SpoolThreads threads,
         Ticker ticker,
         RandomGenerator random,
-        System.Logger log) {}
+        System.Logger log,
+        int deviceQueuesMax) {}

@@ -4,7 +4,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,6 @@ public final class SpoolQueue {
 
     /// About what the objects of a pending batch take.
     private static final int OVERHEAD_BYTES = 256;
-    private static final int SOURCE_BUCKETS = 4096;
 
     public final String name;
     public final QueueName id;
@@ -42,16 +39,17 @@ public final class SpoolQueue {
     /// While this is set, its replay ends and gives up the permit, and no other begins.
     public volatile boolean replaySuspended;
 
-    /// The queues of single Devices, whose messages come before theirs in this one.
-    final Map<IpAddress, SpoolQueue> ofDevices = new ConcurrentHashMap<>();
+    /// Set when the pass through a shared queue has come to its end. Moves to it then wait, so that it becomes empty.
+    public volatile boolean endsPass;
+
+    /// Those of its target.
+    public final DeviceQueues deviceQueues;
+
+    final SourcePositions sources;
 
     final SegmentList segments;
 
-    private final @Nullable SpoolQueue main;
     private final SpoolDisk disk;
-
-    /// For each hash of a source, how many messages had been appended with its last one.
-    private final AtomicLongArray lastOfSource;
 
     /// For each hash of a source, how many backlogs have earlier messages at a Director that has yet to read them.
     private final AtomicIntegerArray barriers;
@@ -74,7 +72,7 @@ public final class SpoolQueue {
 
     private long rewindsDone;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0);
+    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0);
 
     /// How many of the appended messages had been read when a read last found no more.
     private volatile long readToEnd;
@@ -96,27 +94,17 @@ public final class SpoolQueue {
     /// @param delivered how many of the appended messages can no longer be overtaken
     /// @param adopted undelivered messages of earlier processes, whose sources are not known
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
-    private record Backlog(long delivered, long adopted, boolean blocked, ArrivalSpan span, long rewinds) {}
+    private record Backlog(long delivered, long adopted, boolean blocked, ArrivalSpan span, long rewinds, long bytes) {}
 
-    /// @param main null unless this is a side queue, which nothing bypasses and so need not tell sources apart
+    /// @param main null unless this is a side queue
     SpoolQueue(SpoolDisk disk, QueueName id, @Nullable SpoolQueue main) {
         this.disk = disk;
         this.id = id;
         this.name = id.toString();
-        this.main = main;
-        this.lastOfSource = new AtomicLongArray(main == null ? SOURCE_BUCKETS : 0);
-        this.barriers = new AtomicIntegerArray(lastOfSource.length());
+        this.deviceQueues = main == null ? new DeviceQueues() : main.deviceQueues;
+        this.sources = SourcePositions.of(id);
+        this.barriers = new AtomicIntegerArray(id.isMain() ? SourcePositions.BUCKETS : 0);
         this.segments = new SegmentList(disk, id);
-    }
-
-    /// That of its target.
-    public SpoolQueue main() {
-        return main == null ? this : main;
-    }
-
-    /// The queues of single Devices of its target.
-    public Collection<SpoolQueue> deviceQueues() {
-        return main().ofDevices.values();
     }
 
     /// The last message for OTLP that this process has written to it, if any.
@@ -170,10 +158,7 @@ public final class SpoolQueue {
         pending.add(new Pending(batch, templates, release, disk.clock.steppedMillis()));
         pendingBytes += bytes;
         disk.pendingBytes.addAndGet(bytes);
-        long last = appended.addAndGet(batch.messages());
-        if (main == null) {
-            lastOfSource.set(bucket(batch.origin().source()), last);
-        }
+        sources.set(batch.origin().source(), appended.addAndGet(batch.messages()));
     }
 
     /// Counts messages that were given up because there was no room.
@@ -197,20 +182,34 @@ public final class SpoolQueue {
 
     /// How many messages must be delivered before a new one may bypass the spool. It errs on the high side.
     ///
-    /// @param source null for any, without the queues of single Devices
+    /// @param source null for any, without the [DeviceQueues]
     public long messagesAhead(@Nullable IpAddress source) {
-        var now = backlog;
-        long last = source == null || main != null ? appended.get() : lastOfSource.get(bucket(source));
-        long delivered = Math.max(now.delivered, passed.of(source));
-        long ahead = now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
+        long ahead = messagesUpTo(source);
         // These are read last, as messages move there before they count as delivered here.
-        return source == null ? ahead : Math.max(ahead, messagesInDeviceQueue(source));
+        return source == null ? ahead : Math.max(ahead, messagesInDeviceQueues(source));
     }
 
-    /// The same for the queue of `source` alone.
-    public long messagesInDeviceQueue(IpAddress source) {
-        var own = ofDevices.isEmpty() ? null : ofDevices.get(source);
-        return own == null ? 0 : own.messagesAhead(null);
+    /// The same for this queue alone.
+    long messagesUpTo(@Nullable IpAddress source) {
+        var now = backlog;
+        long last = source == null ? appended.get() : sources.get(source);
+        long delivered = Math.max(now.delivered, passed.of(source));
+        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
+    }
+
+    /// The same for the [DeviceQueues] that come before this one.
+    public long messagesInDeviceQueues(IpAddress source) {
+        return deviceQueues.messagesBefore(id, source);
+    }
+
+    /// Whether it has messages whose sources are not known, so that all sources wait for them.
+    public boolean hasAdopted() {
+        return backlog.adopted > 0;
+    }
+
+    /// The size of its segments.
+    public long bytes() {
+        return backlog.bytes;
     }
 
     /// Those that this process has to deliver.
@@ -234,7 +233,7 @@ public final class SpoolQueue {
 
     /// Whether the replay of `source` would overtake messages that never entered the spool.
     public boolean hasBarrier(IpAddress source) {
-        return main == null && barriers.get(bucket(source)) > 0;
+        return id.isMain() && barriers.get(bucket(source)) > 0;
     }
 
     /// Keeps the replay of the last event of `origin` waiting, until [#endEvent].
@@ -275,7 +274,7 @@ public final class SpoolQueue {
     }
 
     private static int bucket(IpAddress source) {
-        return Math.floorMod(source.hashCode(), SOURCE_BUCKETS);
+        return Math.floorMod(source.hashCode(), SourcePositions.BUCKETS);
     }
 
     /// Reads the next batches.
@@ -381,11 +380,13 @@ public final class SpoolQueue {
     /// Shows the event loops what the spool's thread has done, and returns the oldest arrival or `Long.MAX_VALUE`.
     long publish() {
         long own = 0;
+        long bytes = 0;
         long adopted = 0;
         long oldest = Long.MAX_VALUE;
         long steppedMillis = disk.clock.steppedMillis();
         for (var segment : segments.all()) {
             int undelivered = segment.messages - segment.deliveredMessages;
+            bytes += segment.bytes;
             own += segment.adopted ? 0 : undelivered;
             adopted += segment.adopted ? undelivered : 0;
             if (segment.unconfirmedMessages() > 0) {
@@ -393,7 +394,12 @@ public final class SpoolQueue {
             }
         }
         backlog = new Backlog(
-                stored - own, adopted, segments.firstAwaited != null, ArrivalSpan.of(segments.all()), rewindsDone);
+                stored - own,
+                adopted,
+                segments.firstAwaited != null,
+                ArrivalSpan.of(segments.all()),
+                rewindsDone,
+                bytes);
         return oldest;
     }
 }

@@ -138,7 +138,7 @@ public final class DatagramReplay extends Replay {
 
     /// A listener that exported by OTLP may have left such queues. They go first, and one at a time, for the pace.
     private boolean followsDeviceQueue() {
-        for (var queue : reader.queue.deviceQueues()) {
+        for (var queue : reader.queue.deviceQueues.all()) {
             if (queue.messagesAhead(null) > 0) {
                 return !queue.equals(reader.queue);
             }

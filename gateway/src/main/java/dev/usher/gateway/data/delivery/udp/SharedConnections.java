@@ -104,7 +104,7 @@ public final class SharedConnections {
         var lane = laneOf(
                 origin.source(),
                 settings.spread() ? turns.next() : 0,
-                byteStream ? shape != MessageShape.USUAL : active.getFirst().hasOwnQueue(origin.source()));
+                byteStream ? shape != MessageShape.USUAL : active.getFirst().wasMoved(origin.source()));
         if (lane.exceeds(1)
                 && (lane.roundBytes > 0 && lane.backlog.overflow.hasRoom(lane.backlog)
                         || relievedNanos != shared.loop.nowNanos())) {
@@ -330,14 +330,14 @@ public final class SharedConnections {
                     && share == directors.share(home);
         }
 
-        boolean hasOwnQueue(IpAddress source) {
-            return backlog.overflow.hasOwnQueue(backlog, source);
+        boolean wasMoved(IpAddress source) {
+            return backlog.overflow.wasMoved(backlog, source);
         }
 
         /// Datagrams from before their source was set apart must not hold up the others while the spool is full.
         void rescueIfBlocked() {
             if (!byteStream
-                    && backlog.nextHasSource(this::hasOwnQueue)
+                    && backlog.nextHasSource(this::wasMoved)
                     && !backlog.overflow.canProtect(backlog)
                     && spoolEarlier()) {
                 backlog.overflow.rescue(backlog);

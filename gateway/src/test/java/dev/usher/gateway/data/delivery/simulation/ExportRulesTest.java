@@ -27,7 +27,7 @@ class ExportRulesTest {
         delivery.otlp.LogExport.canWait,               1, newDevicesDoNotWaitLongForRequestsOfTheirOwn
         director.ExportHistory.isErratic,              0, randomRefusalsLoseNothing 400 60 0
         director.ExportBackoff.refusesAllWith,         0, aRetrySearchesAtTheDirectorThatWorks
-        delivery.SpoolOverflow.hasOwnQueue, 0, aThrottledDeviceThatFillsTheSpoolNeitherGivesWayNorStopsTheOthers UDP_TO_TCP
+        delivery.SpoolOverflow.wasMoved, 0, aThrottledDeviceThatFillsTheSpoolNeitherGivesWayNorStopsTheOthers UDP_TO_TCP
         """)
     void eachRuleForRefusalsIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), RefusedMessagesTest.class, test);
@@ -44,6 +44,18 @@ class ExportRulesTest {
         """)
     void eachRuleForOverloadIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), OverloadedDirectorTest.class, test);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        delivery.spool.SourcePositions$Exact.takes, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
+        delivery.spool.DeviceQueues.sharedMessagesBefore, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
+        delivery.replay.MessageMoves.isPassDue,     0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.replay.MessageMoves.endPassAtEnd,  0, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.spool.DeviceQueues.hasTurn,        1, eachPassEndsAlthoughTheDevicesGoOnSending
+        """)
+    void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
+        assertFails(new BrokenRule(method, result), ManyThrottledDevicesTest.class, test);
     }
 
     /// @param test its name and arguments

@@ -54,6 +54,12 @@ final class ScriptedExports {
     record Export(long millis, List<MessageAudit.Message> messages, int status) {}
 
     ScriptedExports(SimulatedSetup.Transport transport, int spoolBytes, int directors) {
+        this(transport, spoolBytes, directors, _ -> {});
+    }
+
+    /// @param settings runs before the gateway starts
+    ScriptedExports(
+            SimulatedSetup.Transport transport, int spoolBytes, int directors, Consumer<SimulatedWorld> settings) {
         world = new SimulatedWorld(
                 1,
                 _ -> new SimulatedSetup(
@@ -75,6 +81,7 @@ final class ScriptedExports {
         world.sourcesMix = false;
         world.exportRoundBytes = 64 << 10;
         world.exporters = Exporter::new;
+        settings.accept(world);
         gateway = new SimulatedProcess(world, () -> {});
         pass(1);
     }

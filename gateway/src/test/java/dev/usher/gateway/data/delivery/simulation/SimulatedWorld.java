@@ -86,6 +86,8 @@ final class SimulatedWorld {
         this.excuses = new Excuses(this);
         this.exportAudit = new ExportAudit(this);
         this.disk = new SimulatedDisk(random, time);
+        // In some schedules, refused Devices have to share a queue.
+        disk.deviceQueuesMax = seed % 7 == 0 ? 1 : disk.deviceQueuesMax;
         for (int i = 0; i <= setup.directors(); i++) {
             directors.add(new SimulatedCollector(i, this));
         }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedDisk {
     private static final SpoolFolder FOLDER = new SpoolFolder(Path.of("/sim.udp"), new ListenerName("sim"), "udp");
 
+    /// For the spools that are opened from now on.
+    public int deviceQueuesMax = SideQueues.DEVICE_QUEUES_MAX;
+
     final SimulatedStorage storage;
     private final Ticker ticker;
     private final RandomGenerator random;
@@ -88,7 +91,8 @@ public final class SimulatedDisk {
 
         private Mount(Timers timers, long sizeBytes) {
             threads = new SimulatedSpoolThreads(timers, random);
-            var environment = new SpoolEnvironment(storage, lockFile, threads, ticker, random, new ThrowingLog());
+            var environment = new SpoolEnvironment(
+                    storage, lockFile, threads, ticker, random, new ThrowingLog(), deviceQueuesMax);
             spool = new Spool(FOLDER, environment, sizeBytes);
             spool.startChecks();
         }

@@ -1,0 +1,67 @@
+package dev.usher.gateway.data.delivery.spool;
+
+import dev.usher.gateway.core.net.IpAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/// For each source, how many messages had been appended to a queue with its last one. *Thread-safe.*
+sealed interface SourcePositions {
+    int BUCKETS = 4096;
+
+    static SourcePositions of(QueueName queue) {
+        return queue.isShared()
+                ? new Exact(new ConcurrentHashMap<>())
+                : new Hashed(new AtomicLongArray(queue.isMain() ? BUCKETS : 1));
+    }
+
+    /// Whether messages of `source` may be appended.
+    boolean takes(IpAddress source);
+
+    void set(IpAddress source, long position);
+
+    /// It errs on the high side.
+    long get(IpAddress source);
+
+    /// Sources with the same hash wait for each other.
+    record Hashed(AtomicLongArray positions) implements SourcePositions {
+        @Override
+        public boolean takes(IpAddress source) {
+            return true;
+        }
+
+        @Override
+        public void set(IpAddress source, long position) {
+            positions.set(indexOf(source), position);
+        }
+
+        @Override
+        public long get(IpAddress source) {
+            return positions.get(indexOf(source));
+        }
+
+        private int indexOf(IpAddress source) {
+            return Math.floorMod(source.hashCode(), positions.length());
+        }
+    }
+
+    /// For a queue of refused Devices, for which no other may wait.
+    record Exact(Map<IpAddress, Long> positions) implements SourcePositions {
+        private static final int SOURCES_MAX = 65_536;
+
+        @Override
+        public boolean takes(IpAddress source) {
+            return positions.size() < SOURCES_MAX || positions.containsKey(source);
+        }
+
+        @Override
+        public void set(IpAddress source, long position) {
+            positions.put(source, position);
+        }
+
+        @Override
+        public long get(IpAddress source) {
+            return positions.getOrDefault(source, 0L);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// More Devices are refused than a spool has queues of single Devices for, as at Loki's limit of streams.
+class ManyThrottledDevicesTest {
+    private static final int HEALTHY = 4;
+    private static final int DEVICES = 80;
+
+    private static void throttle(ScriptedExports run) {
+        run.status = messages -> messages.stream().anyMatch(each -> each.device >= HEALTHY) ? 429 : 204;
+    }
+
+    private static ScriptedExports gateway(SimulatedSetup.Transport transport) {
+        return new ScriptedExports(transport, ScriptedExports.LARGE_SPOOL, 1, world -> {
+            world.exportRoundBytes = 512;
+            world.disk.deviceQueuesMax = 4;
+        });
+    }
+
+    private static void sendFor(ScriptedExports run, int seconds) {
+        for (int i = 0; i < seconds; i += 10) {
+            run.sendFor(1, DEVICES, 1);
+            run.sendFor(9, HEALTHY, 1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TCP", "UDP_TO_TCP"})
+    void theyKeepTheirOrderThroughARestartAndDelayNoOther(SimulatedSetup.Transport transport) {
+        var run = gateway(transport);
+        throttle(run);
+        sendFor(run, 40);
+        run.gateway.stop();
+        run.startNextProcess();
+        sendFor(run, 60);
+        run.status = _ -> 204;
+        sendFor(run, 50);
+
+        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(30_000);
+        run.assertValidArrivedOnceInOrder();
+        assertThat(Objects.requireNonNull(run.gateway.spool()).queues()).hasSize(1);
+    }
+
+    @Test
+    void devicesThatHaveJoinedThemInAnOutageGetFreeAgain() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        throttle(run);
+        sendFor(run, 40);
+        run.status = _ -> 503;
+        sendFor(run, 20);
+        throttle(run);
+        sendFor(run, 60);
+
+        var latest = run.send(0, 1);
+        run.pass(1);
+
+        assertThat(run.stored).containsAll(latest);
+        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(80_000);
+    }
+
+    @Test
+    void aStopInAnOutageRepeatsNothing() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        run.status = _ -> 503;
+        sendFor(run, 20);
+        run.gateway.stop();
+        run.startNextProcess();
+        run.pass(5);
+        run.status = _ -> 204;
+        run.pass(30);
+
+        run.assertValidArrivedOnceInOrder();
+    }
+
+    @Test
+    void eachPassEndsAlthoughTheDevicesGoOnSending() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        throttle(run);
+        var seen = new HashSet<Integer>();
+        for (int i = 0; i < 1000; i++) {
+            run.send(i % DEVICES, 1);
+            run.world.time.pass(100);
+            var passes = Objects.requireNonNull(run.gateway.spool()).queues().stream()
+                    .map(queue -> queue.id.pass())
+                    .filter(pass -> pass > 0)
+                    .toList();
+            assertThat(passes).hasSizeLessThanOrEqualTo(2);
+            seen.addAll(passes);
+        }
+
+        assertThat(seen).hasSizeGreaterThan(3);
+    }
+}
