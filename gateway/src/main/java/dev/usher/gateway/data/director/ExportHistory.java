@@ -1,6 +1,9 @@
 package dev.usher.gateway.data.director;
 
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +20,8 @@ public final class ExportHistory {
 
     private static final long LIMIT_KEPT_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private static final long ERRATIC_NANOS = Duration.ofSeconds(10).toNanos();
+    /// For so long an acceptance explains the refusals that follow it.
+    public static final long TRANSIENT_NANOS = Duration.ofSeconds(15).toNanos();
 
     /// How long Devices wait for requests of their own, before they share some with each other.
     private static final long SHORTAGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
@@ -28,7 +32,9 @@ public final class ExportHistory {
     /// For the requests in flight that single Devices have to themselves.
     public final Semaphore ownRequests = new Semaphore(64);
 
-    private volatile @Nullable Long erraticNanos;
+    /// For each kind of refusal, when messages that had got it were last accepted.
+    private final Map<ExchangeOutcome, Long> repeatAcceptedNanos = new ConcurrentHashMap<>();
+
     private volatile long answeredNanos;
     private @Nullable Long firstShortageNanos;
     private long lastShortageNanos;
@@ -72,15 +78,15 @@ public final class ExportHistory {
         return nowNanos - firstShortageNanos >= SHORTAGE_NANOS_MAX;
     }
 
-    /// Notes that it has accepted the very messages that it had refused.
-    public void onErratic(long nowNanos) {
-        erraticNanos = nowNanos;
+    /// Notes that it has accepted the very messages that had got `refusal`.
+    public void onRepeatAccepted(ExchangeOutcome refusal, long nowNanos) {
+        repeatAcceptedNanos.put(refusal, nowNanos);
     }
 
-    /// Whether that has happened lately, as under overload, so that a refusal says little about its messages.
-    public boolean isErratic(long nowNanos) {
-        var last = erraticNanos;
-        return last != null && nowNanos - last < ERRATIC_NANOS;
+    /// Whether that has happened lately, as under overload, so that `refusal` says little about its messages.
+    public boolean isTransient(ExchangeOutcome refusal, long nowNanos) {
+        var last = repeatAcceptedNanos.get(refusal);
+        return last != null && nowNanos - last < TRANSIENT_NANOS;
     }
 
     /// Returns whether further requests will be smaller than this one.

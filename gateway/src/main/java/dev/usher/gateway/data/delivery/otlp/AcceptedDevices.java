@@ -31,11 +31,12 @@ final class AcceptedDevices {
             long apartUntilNanos,
             boolean suspect,
             @Nullable Long aloneNanos) {
-        boolean isSearched(long nowNanos) {
-            return aloneNanos != null && nowNanos - aloneNanos >= 0 && !wasSearched(nowNanos);
+        boolean goesAlone(long nowNanos) {
+            return aloneNanos != null && nowNanos - aloneNanos >= 0 && !needsNewTurn(nowNanos);
         }
 
-        boolean wasSearched(long nowNanos) {
+        /// Whether no time alone is running or planned.
+        boolean needsNewTurn(long nowNanos) {
             return aloneNanos == null || nowNanos - aloneNanos >= SEARCH_NANOS;
         }
     }
@@ -48,7 +49,7 @@ final class AcceptedDevices {
     /// An overloaded Director has no room for a request of each Device.
     boolean mayShareUnderOverload(IpAddress device, long nowNanos) {
         var entry = entries.get(device);
-        return entry == null || nowNanos - entry.apartUntilNanos >= 0 && !entry.suspect && !entry.isSearched(nowNanos);
+        return entry == null || nowNanos - entry.apartUntilNanos >= 0 && !entry.suspect && !entry.goesAlone(nowNanos);
     }
 
     void onAccepted(IpAddress device, boolean alone, long nowNanos) {
@@ -60,7 +61,7 @@ final class AcceptedDevices {
             var aloneNanos = old.aloneNanos;
             if (overloaded && !answer.isUnavailable()) {
                 aloneNanos = nowNanos;
-            } else if (overloaded && old.wasSearched(nowNanos)) {
+            } else if (overloaded && old.needsNewTurn(nowNanos)) {
                 aloneNanos = nowNanos + ExportOverload.SHARING_NANOS;
             }
             boolean suspect = old.suspect

@@ -79,7 +79,18 @@ final class BacklogDevices {
 
     boolean sharesAt(EndpointHealth endpoint, IpAddress device, long nowNanos) {
         return mayShare(device, nowNanos)
-                || endpoint.exports.overload.needsSharing(nowNanos) && mayShareUnderOverload(device, nowNanos);
+                || needsSharing(endpoint, nowNanos) && mayShareUnderOverload(device, nowNanos);
+    }
+
+    /// Whether overload makes Devices share requests although none of their own was accepted.
+    boolean needsSharing(EndpointHealth endpoint, long nowNanos) {
+        return endpoint.exports.overload.isPresent(nowNanos) && !waitsForOwnRequests(endpoint);
+    }
+
+    /// Waiting in a spool costs only time, while a hidden rejection is a loss.
+    boolean waitsForOwnRequests(EndpointHealth endpoint) {
+        return endpoint.exports.overload.mayHideRejections()
+                && (replayed != null || backlog.canSpool().getAsBoolean());
     }
 
     boolean mayShareUnderOverload(IpAddress device, long nowNanos) {

@@ -3,7 +3,7 @@ package dev.usher.gateway.data.delivery.otlp;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.director.ExportBackoff;
-import dev.usher.gateway.data.director.ExportOverload;
+import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -87,10 +87,10 @@ final class DeviceRequests extends RequestSequence {
         long sinceNanos = devices.refusedSince(device, endpoint, nowNanos);
         boolean overloaded = answer.isUnavailable()
                 && history.hasAcceptedSince(sinceNanos)
-                && history.hasAcceptedSince(nowNanos - ExportOverload.ROOM_NANOS)
+                && history.hasAcceptedSince(nowNanos - ExportHistory.TRANSIENT_NANOS)
                 && devices.mayShareUnderOverload(device, nowNanos);
         if (overloaded) {
-            history.overload.onSign(nowNanos);
+            history.overload.beginOrExtend(nowNanos);
         }
         devices.onRefused(device, history, answer, nowNanos);
         boolean hasMore = !later.items().isEmpty() || devices.hasMore();

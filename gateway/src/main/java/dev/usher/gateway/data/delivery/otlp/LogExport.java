@@ -179,10 +179,8 @@ final class LogExport {
         return own;
     }
 
-    /// Waiting in a spool costs only time, while a hidden rejection is a loss.
     private boolean canWait(BacklogDevices devices) {
-        boolean safe = devices.replayed != null || devices.backlog.canSpool().getAsBoolean();
-        if (safe && endpoint.exports.overload.mayHideRejections()) {
+        if (devices.waitsForOwnRequests(endpoint)) {
             return true;
         }
         var owner = devices.backlog.owner();

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out which messages of one Device stay refused, from the front, so that the others keep their order.
@@ -26,7 +27,7 @@ final class RefusalSearch {
     /// How long refusals must last before any message loses its place.
     private static final long LASTING_NANOS = Duration.ofSeconds(3).toNanos();
 
-    /// The same if the Director throttles or is erratic, and before a Device's newest message is a probe.
+    /// The same if they throttle or are transient, and before a Device's newest message is a probe.
     private static final long LASTING_LONG_NANOS = Duration.ofSeconds(12).toNanos();
 
     /// Beyond this, later messages no longer wait for the search, which the retry finishes.
@@ -46,7 +47,7 @@ final class RefusalSearch {
     private final Map<ExportHistory, Long> deviceRefused = new HashMap<>(2);
 
     private final Map<ExportHistory, Long> firstRefused = new HashMap<>(2);
-    private final Map<ExportHistory, String> answers = new HashMap<>(2);
+    private final Map<ExportHistory, LogExporter.Answer> answers = new HashMap<>(2);
 
     private int limit = LIMIT_MAX;
 
@@ -130,7 +131,13 @@ final class RefusalSearch {
 
     /// A Director that lacks room may count requests, so every second one has all messages.
     boolean triesWhole(ExportHistory director, long nowNanos) {
-        return wholeIsNext && asideInARow == 0 && director.overload.hadRoomAgain(nowNanos);
+        return wholeIsNext && asideInARow == 0 && isTransient(director, nowNanos);
+    }
+
+    /// Whether the last refusal by `director` is of a kind that repeats have lately overcome.
+    private boolean isTransient(ExportHistory director, long nowNanos) {
+        var answer = answers.get(director);
+        return answer != null && director.isTransient(answer.outcome(), nowNanos);
     }
 
     Step onWholeRefused() {
@@ -162,15 +169,15 @@ final class RefusalSearch {
     Step onRefused(Refusal refusal, long nowNanos) {
         boolean isFirst = deviceRefused.isEmpty();
         deviceRefused.putIfAbsent(refusal.director, refusal.sinceNanos);
-        var before = answers.put(refusal.director, refusal.answer.code());
-        if (before != null && !before.equals(refusal.answer.code())) {
+        var before = answers.put(refusal.director, refusal.answer);
+        if (before != null && !before.code().equals(refusal.answer.code())) {
             // Another answer has another cause, which may be an outage.
             deviceRefused.put(refusal.director, nowNanos);
             firstRefused.remove(refusal.director);
         }
         // Where room is scarce, what other Devices have got through is no evidence either.
-        throttled = refusal.answer.throttles()
-                || refusal.answer.isUnavailable() && refusal.director.overload.wasAvailableAgain(nowNanos);
+        throttled =
+                refusal.answer.throttles() || refusal.answer.isUnavailable() && isTransient(refusal.director, nowNanos);
         wholeIsNext = refusal.answer.blamesDirector();
         suspects = refusal.messages;
         last = refusal;
@@ -205,7 +212,7 @@ final class RefusalSearch {
                 && asideLevel == 0
                 && firstAsideNanos != null
                 && nowNanos - firstAsideNanos >= SEARCH_NANOS_MAX
-                && !director.isErratic(nowNanos);
+                && !isTransient(director, nowNanos);
     }
 
     private Step onFirstRefused(Refusal refusal, long nowNanos) {
@@ -214,7 +221,8 @@ final class RefusalSearch {
         long since = aloneNanos == null ? nowNanos : aloneNanos;
         aloneNanos = since;
         boolean expected = !throttled && (asideInARow > 0 || asideLevel > 0);
-        if (!hasSpool && director.isErratic(nowNanos) || !expected && !hasLasted(refusal, nowNanos - since, nowNanos)) {
+        if (!hasSpool && isTransient(director, nowNanos)
+                || !expected && !hasLasted(refusal, nowNanos - since, nowNanos)) {
             refusals = 0;
             return Step.WAIT;
         }
@@ -234,7 +242,7 @@ final class RefusalSearch {
                     || probes > 0
                     || asideLevel > 0;
         }
-        if (refusal.director.isErratic(nowNanos)) {
+        if (isTransient(refusal.director, nowNanos)) {
             return aloneForNanos >= LASTING_LONG_NANOS;
         }
         return ageNanos(refusal.director, nowNanos) >= LASTING_NANOS
@@ -282,12 +290,8 @@ final class RefusalSearch {
     private void onRefusedAccepted(ExportHistory director, Refusal refusal, long nowNanos) {
         firstAsideNanos = throttled ? firstAsideNanos : null;
         if (refusal.director.equals(director) || aloneNanos != null && firstRefused.containsKey(director)) {
-            if (refusal.answer.blamesDirector()) {
-                director.overload.onRoomAgain(refusal.answer.isUnavailable(), nowNanos);
-            }
-            if (!refusal.answer.throttles()) {
-                director.onErratic(nowNanos);
-            }
+            director.onRepeatAccepted(
+                    Objects.requireNonNull(answers.get(director)).outcome(), nowNanos);
         }
     }
 
@@ -304,7 +308,7 @@ final class RefusalSearch {
         limit = setsRequestsAside() ? next : 1;
         suspects = 0;
         forgetFirst();
-        if (asideInARow > 0 && refusal.director.isErratic(nowNanos)) {
+        if (asideInARow > 0 && isTransient(refusal.director, nowNanos)) {
             firstRefused.put(refusal.director, nowNanos);
         }
     }

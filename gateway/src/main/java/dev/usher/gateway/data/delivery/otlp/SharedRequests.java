@@ -40,11 +40,14 @@ final class SharedRequests extends RequestSequence {
         current = part;
         if (part != null) {
             var body = fit(part, parts::addFirst);
-            var repeated = history.overload.needsSharing(callbacks.nowNanos())
-                    ? devicesOf(part, MessageBatch::wasTried)
-                    : List.<Device>of();
+            var repeated = needsSharing() ? devicesOf(part, MessageBatch::wasTried) : List.<Device>of();
             send(part, body, () -> onAccepted(repeated), this::onRefused);
         }
+    }
+
+    /// Its backlogs are of one listener, and all live or all replayed.
+    private boolean needsSharing() {
+        return shares.iterator().next().devices.needsSharing(endpoint, callbacks.nowNanos());
     }
 
     private static List<Device> devicesOf(ExportPart part, Predicate<MessageBatch> batches) {
@@ -59,8 +62,9 @@ final class SharedRequests extends RequestSequence {
     private void onAccepted(List<Device> repeated) {
         long nowNanos = callbacks.nowNanos();
         for (var device : repeated) {
-            history.overload.onRoomAgain(true, nowNanos);
-            history.overload.onSign(nowNanos);
+            history.onRepeatAccepted(ExchangeOutcome.UNAVAILABLE, nowNanos);
+            history.onRepeatAccepted(ExchangeOutcome.FAILED, nowNanos);
+            history.overload.beginOrExtend(nowNanos);
             history.backoff.forget(device.key());
             device.backlog.onAcceptedUnderOverload(device.address, nowNanos);
         }
@@ -93,7 +97,7 @@ final class SharedRequests extends RequestSequence {
         long waitNanos = answer.waitNanos(
                 answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,
                 sent.onlyDevice() == null ? WAIT_MAX : DeviceRequests.WAIT_MAX);
-        if (answer.isUnavailable() && history.overload.needsSharing(nowNanos)) {
+        if (answer.isUnavailable() && needsSharing()) {
             history.overload.pause(nowNanos);
         }
         for (var device : devicesOf(sent.part(), _ -> true)) {

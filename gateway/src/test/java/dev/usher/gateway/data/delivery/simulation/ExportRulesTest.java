@@ -25,7 +25,7 @@ class ExportRulesTest {
         delivery.otlp.OtlpTransfers.admitsNext,        1, aRequestSpansMuchLessThanAnHour
         delivery.otlp.RequestSequence.onTimeout,       0, aLineThatGetsNoAnswerIsSetAsideInTheEnd
         delivery.otlp.LogExport.canWait,               1, newDevicesDoNotWaitLongForRequestsOfTheirOwn
-        director.ExportHistory.isErratic,              0, randomRefusalsLoseNothing 400 60 0
+        director.ExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0
         director.ExportBackoff.refusesAllWith,         0, aRetrySearchesAtTheDirectorThatWorks
         delivery.SpoolOverflow.wasMoved, 0, aThrottledDeviceThatFillsTheSpoolNeitherGivesWayNorStopsTheOthers UDP_TO_TCP
         """)
@@ -35,12 +35,12 @@ class ExportRulesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        director.ExportOverload.needsSharing,           0, devicesShareTheFewRequests TCP 0 8 0
+        delivery.otlp.BacklogDevices.needsSharing,      0, devicesShareTheFewRequests TCP 0 8 0
         director.ExportOverload.isPaused,               0, devicesShareTheFewRequests TCP 0 8 0
-        director.ExportOverload.wasAvailableAgain,      0, mostMessagesArriveWithinAMinute 503 12300
+        director.ExportHistory.isTransient,             0, mostMessagesArriveWithinAMinute 503 12300
         delivery.otlp.LogExporter$Answer.mayHideRejections, 0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
         delivery.otlp.RefusalSearch.triesWhole,         0, mostMessagesArriveWithinAMinute 429 370
-        delivery.otlp.AcceptedDevices$Entry.isSearched, 0, aLineThatAlwaysGetsTheSameAnswerIsStillFound
+        delivery.otlp.AcceptedDevices$Entry.goesAlone,  0, aLineThatAlwaysGetsTheSameAnswerIsStillFound
         """)
     void eachRuleForOverloadIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), OverloadedDirectorTest.class, test);

@@ -2,24 +2,30 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A Director of OTLP that takes one request a second, of any size, as a Collector does whose queue is full.
 class OverloadedDirectorTest {
     private long nextRoomMillis;
     private int intervalMillis = 1000;
+    private int eventLoops = 1;
+    private int acceptance = 200;
 
     private ScriptedExports overloaded(SimulatedSetup.Transport transport, int spoolBytes, int status) {
-        var run = new ScriptedExports(transport, spoolBytes, 1);
+        var run = new ScriptedExports(
+                transport, spoolBytes, 1, world -> world.loopDelays = Collections.nCopies(eventLoops, Duration.ZERO));
         run.world.exportRoundBytes = 1 << 20;
         run.status = messages -> {
             if (messages.stream().anyMatch(run.bad::contains) || run.world.time.millis() < nextRoomMillis) {
                 return status;
             }
             nextRoomMillis = run.world.time.millis() / intervalMillis * intervalMillis + intervalMillis;
-            return 200;
+            return acceptance;
         };
         return run;
     }
@@ -60,6 +66,26 @@ class OverloadedDirectorTest {
         run.sendFor(180, 8, 3);
 
         assertThat(run.stored.size()).isGreaterThan(120 * 8 * 3);
+    }
+
+    @Test
+    void devicesOfManyEventLoopsShareThemToo() {
+        eventLoops = 64;
+
+        devicesShareTheFewRequests(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, 100, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void withoutASpoolNothingIsDroppedAtAStoreThatAnswers204(int status) {
+        acceptance = 204;
+        var run = overloaded(SimulatedSetup.Transport.TCP, 0, status);
+        run.sendFor(120, 8, 1);
+        run.status = _ -> 204;
+        run.pass(35);
+
+        assertThat(run.ledger().dropped()).isZero();
+        run.assertValidArrived();
     }
 
     @Test
