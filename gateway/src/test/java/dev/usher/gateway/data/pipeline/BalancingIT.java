@@ -111,6 +111,7 @@ class BalancingIT {
 
             release.countDown();
             assertThat(first.reply().status()).isEqualTo(200);
+            gateway.awaitIdle();
             assertThat(second.get("/").status()).isEqualTo(200);
         }
     }
