@@ -98,8 +98,13 @@ class EjectionIT {
                 var client = RawClient.connect(gateway.port())) {
             for (int i = 0; i < 60; i++) {
                 assertThat(client.get("/").body()).isEqualTo("mine");
+                // An ejection can end meanwhile, and another begin.
+                assertThat(Stream.of("a", "b", "c")
+                                .filter(name -> !gateway.directorState(name).isUpWithoutEjection()))
+                        .as("a third of the Directors")
+                        .hasSizeLessThanOrEqualTo(1);
             }
-            assertThat(gateway.ejected()).as("a third of the Directors").hasSize(1);
+            assertThat(gateway.ejected()).isNotEmpty();
         }
     }
 
