@@ -153,6 +153,11 @@ abstract class RequestSequence {
             queue.onAccepted(item.batch(), own, endpoint.director());
             item.share().openBatches--;
         }
+        for (var share : shares) {
+            if (share.devices.replayed != null) {
+                share.devices.replayed.onAccepted();
+            }
+        }
     }
 
     final DirectorSelector directors() {

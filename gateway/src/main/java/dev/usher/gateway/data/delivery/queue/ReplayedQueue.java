@@ -12,6 +12,9 @@ public interface ReplayedQueue {
     /// 0 unless its messages were set aside before.
     int asideLevel();
 
+    /// Whether refused Devices share it, which each get a try before they move on.
+    boolean isShared();
+
     /// Whether the replay has yet to read some of it.
     boolean hasUnread();
 
@@ -21,6 +24,9 @@ public interface ReplayedQueue {
 
     /// The Devices of which a Director has accepted a request of their own in this replay. The caller limits them.
     Set<IpAddress> acceptedDevices();
+
+    /// Notes that a Director has accepted some of its messages.
+    void onAccepted();
 
     /// Whether what stays refused has to be given up, as the spool has no room for it.
     boolean lacksRoom();

@@ -28,20 +28,16 @@ final class MessageMoves implements ReplayedQueue {
 
     private static final int KEPT_MAX = 4096;
 
-    /// A pass writes a shared queue anew. While nothing else asks for one, the passes keep to 1 MB a second.
-    private static final long PASS_NANOS_PER_BYTE = 1000;
-
     private final SpoolReader reader;
     private final SpoolQueue queue;
     private final SideQueues sideQueues;
     private final Set<IpAddress> acceptedDevices = new HashSet<>();
-    private final Ticker ticker;
-    private final long begunNanos;
+    private final PassSchedule pass;
     private long lastMove;
 
     MessageMoves(SpoolReader reader, Ticker ticker) {
-        this.ticker = ticker;
-        this.begunNanos = ticker.nanos();
+        this.pass = new PassSchedule(reader, ticker);
+
         this.reader = reader;
         this.queue = reader.queue;
         this.sideQueues = reader.spool.sideQueues;
@@ -76,7 +72,7 @@ final class MessageMoves implements ReplayedQueue {
     ///
     /// @param full whether the replay has no room to read on
     boolean isDue(IpAddress device, SyslogBacklog backlog, boolean full, boolean finishing) {
-        if (!mayMoveDevices(finishing) || backlog.isIdle() || backlog.receipt().isByteStream()) {
+        if (queue.id.device() != null || backlog.isIdle() || backlog.receipt().isByteStream()) {
             return false;
         }
         boolean due = isBehind(device)
@@ -85,27 +81,13 @@ final class MessageMoves implements ReplayedQueue {
                         || queue.isNearlyFull()
                         || backlog.hasWaiting() && backlog.ageNanos() >= BEHIND_NANOS_MAX
                 : backlog.transfers.refusedNanos() >= (finishing ? 0 : REFUSED_NANOS_MAX)
+                        || finishing && isShared() && backlog.transfers.isPaused()
                         || queue.id.isAside() && (finishing || !reader.spool.aside.isRetried(queue, device));
         return due
+                && (!queue.id.isShared() || pass.allowsMove(isBehind(device), lastMove > 0, finishing))
                 && !lacksRoom()
                 && sideQueues.canMove(queue)
                 && (queue.id.isAside() || sideQueues.hasQueueFor(queue, device, finishing));
-    }
-
-    private boolean mayMoveDevices(boolean finishing) {
-        if (!queue.id.isShared()) {
-            return queue.id.device() == null;
-        }
-        // What has left the queue stays on disk until the messages before it have moved on.
-        boolean hasGaps = lastMove > 0 || !acceptedDevices.isEmpty();
-        return finishing ? hasGaps : queue.deviceQueues.hasTurn(queue.id) && (hasGaps || isPassDue());
-    }
-
-    /// Devices that the Director would accept may wait further back in the queue.
-    private boolean isPassDue() {
-        return queue.endsPass
-                || queue.hasAdopted()
-                || ticker.nanos() - begunNanos >= queue.bytes() * PASS_NANOS_PER_BYTE;
     }
 
     /// Whether a listener that ends gains nothing by waiting for `backlog`.
@@ -142,14 +124,10 @@ final class MessageMoves implements ReplayedQueue {
         return sideQueues.isSynced(lastMove);
     }
 
-    private void endPassAtEnd() {
-        if (queue.id.isShared() && queue.deviceQueues.hasTurn(queue.id) && lastMove > 0 && !hasUnread()) {
-            queue.endsPass = true;
-        }
-    }
-
     void runPeriodicTasks() {
-        endPassAtEnd();
+        if (queue.id.isShared()) {
+            pass.runPeriodicTasks(lastMove > 0);
+        }
         if (!areSynced()) {
             sideQueues.syncSoon();
         }
@@ -158,6 +136,11 @@ final class MessageMoves implements ReplayedQueue {
     @Override
     public int asideLevel() {
         return queue.id.asideLevel();
+    }
+
+    @Override
+    public boolean isShared() {
+        return queue.id.isShared();
     }
 
     @Override
@@ -173,6 +156,11 @@ final class MessageMoves implements ReplayedQueue {
     @Override
     public Set<IpAddress> acceptedDevices() {
         return acceptedDevices;
+    }
+
+    @Override
+    public void onAccepted() {
+        pass.onAccepted();
     }
 
     @Override

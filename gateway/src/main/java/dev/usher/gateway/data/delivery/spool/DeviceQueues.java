@@ -59,6 +59,11 @@ public final class DeviceQueues {
         return shared.lowerKey(queue.pass()) == null;
     }
 
+    /// Whether it is known which Devices have messages in the shared queues before `queue`.
+    boolean knowsSourcesBefore(QueueName queue) {
+        return shared.tailMap(queue.pass(), false).values().stream().allMatch(SpoolQueue::knowsSources);
+    }
+
     /// How many messages must be delivered before those that `device` has in `queue`. It errs on the high side.
     long messagesBefore(QueueName queue, IpAddress device) {
         if (!queue.isMain() && !queue.isShared()) {

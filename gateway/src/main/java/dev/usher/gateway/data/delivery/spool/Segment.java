@@ -20,6 +20,9 @@ final class Segment {
     /// Whether another process wrote it, or a discard has made the places of its messages in the queue unknown.
     boolean adopted;
 
+    /// Whether the [SourcePositions] of its queue have its sources.
+    boolean sourcesKnown;
+
     final long marker;
     int bytes;
     int messages;
@@ -90,6 +93,7 @@ final class Segment {
         this.clockRun = ClockRun.of(name);
         this.marker = marker;
         this.adopted = adopted;
+        this.sourcesKnown = !adopted;
     }
 
     /// Reads only the ends of the file, unless its tail is cut. A file that is missing was cut to nothing.

@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.gateway.core.net.IpAddress;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,12 @@ public final class SideQueues {
     private final Map<Segment, Segment.Position> awaited = new HashMap<>();
 
     private long awaitedMoves;
+
+    /// Many moves share a task, as each task ends with a look at all queues. The replays' windows limit them.
+    private final List<Runnable> uncounted = new ArrayList<>();
+
+    /// Confined to the spool's thread.
+    private boolean scanning;
 
     SideQueues(SpoolDisk disk, Map<String, SpoolQueue> queues, SpoolSync sync, int deviceQueuesMax) {
         this.deviceQueuesMax = deviceQueuesMax;
@@ -57,7 +65,8 @@ public final class SideQueues {
     public boolean hasQueueFor(SpoolQueue from, IpAddress device, boolean finishing) {
         var queue = queues.get(
                 from.deviceQueues.targetOf(from.id, device, deviceQueuesMax).toString());
-        return queue == null || queue.sources.takes(device) && (finishing || !queue.endsPass);
+        return from.deviceQueues.knowsSourcesBefore(from.id)
+                && (queue == null || queue.sources.takes(device) && (finishing || !queue.endsPass));
     }
 
     /// Like [#move], to one of the [DeviceQueues].
@@ -74,8 +83,16 @@ public final class SideQueues {
         var target = queue(to.toString());
         batches.forEach(batch -> target.append(batch, List.of(), () -> {}));
         // After the copy, so that a message which stays aside never counts as backlog.
-        disk.execute(() -> from.segments.onLeftEarly(messages, bytes));
+        uncounted.add(() -> from.segments.onLeftEarly(messages, bytes));
+        if (uncounted.size() == 1) {
+            disk.execute(this::countMoves);
+        }
         return ++moves;
+    }
+
+    private synchronized void countMoves() {
+        uncounted.forEach(Runnable::run);
+        uncounted.clear();
     }
 
     public boolean isSynced(long move) {
@@ -115,6 +132,31 @@ public final class SideQueues {
         return segment.isSyncedUpTo(end) && !disk.unsyncedFolders.contains(segment.name.folder())
                 || queue == null
                 || !queue.segments.all().contains(segment);
+    }
+
+    /// Reads which Devices the adopted segments of shared queues have. Each segment is a task of its own, so that
+    /// writing goes on. To be called on the spool's thread.
+    void findSources() {
+        for (var queue : queues.values()) {
+            for (var segment : queue.id.isShared() ? queue.segments.all() : List.<Segment>of()) {
+                if (!segment.sourcesKnown && !scanning) {
+                    scanning = true;
+                    disk.execute(() -> scan(queue, segment));
+                }
+            }
+        }
+    }
+
+    private void scan(SpoolQueue queue, Segment segment) throws IOException {
+        scanning = false;
+        if (!segment.isConfirmed()) {
+            // It is opened again, as a replay may be reading it.
+            Segment.open(segment.name, disk.storage, disk.reader)
+                    .scan(batches -> batches.forEach(
+                            batch -> queue.sources.set(batch.origin().source(), 0)));
+        }
+        segment.sourcesKnown = true;
+        findSources();
     }
 
     /// Forgets the queues of Devices that have caught up. To be called on the spool's thread.

@@ -23,6 +23,9 @@ sealed interface SourcePositions {
     /// It errs on the high side.
     long get(IpAddress source);
 
+    /// False only if it was never set.
+    boolean mayHave(IpAddress source);
+
     /// Sources with the same hash wait for each other.
     record Hashed(AtomicLongArray positions) implements SourcePositions {
         @Override
@@ -38,6 +41,11 @@ sealed interface SourcePositions {
         @Override
         public long get(IpAddress source) {
             return positions.get(indexOf(source));
+        }
+
+        @Override
+        public boolean mayHave(IpAddress source) {
+            return true;
         }
 
         private int indexOf(IpAddress source) {
@@ -56,12 +64,17 @@ sealed interface SourcePositions {
 
         @Override
         public void set(IpAddress source, long position) {
-            positions.put(source, position);
+            positions.merge(source, position, Math::max);
         }
 
         @Override
         public long get(IpAddress source) {
             return positions.getOrDefault(source, 0L);
+        }
+
+        @Override
+        public boolean mayHave(IpAddress source) {
+            return positions.containsKey(source);
         }
     }
 }

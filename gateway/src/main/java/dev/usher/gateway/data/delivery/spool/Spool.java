@@ -254,6 +254,7 @@ public final class Spool {
         try {
             adoptSegments();
             sideQueues.removeEmpty();
+            sideQueues.findSources();
         } finally {
             syncStep.run();
         }

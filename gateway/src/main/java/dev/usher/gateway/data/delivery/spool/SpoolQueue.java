@@ -72,7 +72,7 @@ public final class SpoolQueue {
 
     private long rewindsDone;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0);
+    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0, true);
 
     /// How many of the appended messages had been read when a read last found no more.
     private volatile long readToEnd;
@@ -92,9 +92,16 @@ public final class SpoolQueue {
     private record Pending(SpoolBatch batch, List<SpoolBatch> templates, Runnable release, long steppedMillis) {}
 
     /// @param delivered how many of the appended messages can no longer be overtaken
-    /// @param adopted undelivered messages of earlier processes, whose sources are not known
+    /// @param adopted undelivered messages of earlier processes
     /// @param blocked whether another process still has messages of this queue, or some cannot be read yet
-    private record Backlog(long delivered, long adopted, boolean blocked, ArrivalSpan span, long rewinds, long bytes) {}
+    private record Backlog(
+            long delivered,
+            long adopted,
+            boolean blocked,
+            ArrivalSpan span,
+            long rewinds,
+            long bytes,
+            boolean knowsSources) {}
 
     /// @param main null unless this is a side queue
     SpoolQueue(SpoolDisk disk, QueueName id, @Nullable SpoolQueue main) {
@@ -194,7 +201,8 @@ public final class SpoolQueue {
         var now = backlog;
         long last = source == null ? appended.get() : sources.get(source);
         long delivered = Math.max(now.delivered, passed.of(source));
-        return now.blocked ? Long.MAX_VALUE : now.adopted + Math.max(rewinding(now), last - delivered);
+        long adopted = source == null || !now.knowsSources || sources.mayHave(source) ? now.adopted : 0;
+        return now.blocked ? Long.MAX_VALUE : adopted + Math.max(rewinding(now), last - delivered);
     }
 
     /// The same for the [DeviceQueues] that come before this one.
@@ -202,9 +210,10 @@ public final class SpoolQueue {
         return deviceQueues.messagesBefore(id, source);
     }
 
-    /// Whether it has messages whose sources are not known, so that all sources wait for them.
-    public boolean hasAdopted() {
-        return backlog.adopted > 0;
+    /// Until then, all sources wait for it.
+    boolean knowsSources() {
+        var now = backlog;
+        return now.knowsSources && !now.blocked;
     }
 
     /// The size of its segments.
@@ -317,6 +326,7 @@ public final class SpoolQueue {
     /// Has all that is not confirmed read again. Earlier receipts are void.
     public void rewind() {
         rewindsRequested.incrementAndGet();
+        endsPass = false;
         passed = Passed.NONE;
         disk.execute(() -> {
             rewindsDone++;
@@ -381,12 +391,14 @@ public final class SpoolQueue {
     long publish() {
         long own = 0;
         long bytes = 0;
+        boolean knowsSources = true;
         long adopted = 0;
         long oldest = Long.MAX_VALUE;
         long steppedMillis = disk.clock.steppedMillis();
         for (var segment : segments.all()) {
             int undelivered = segment.messages - segment.deliveredMessages;
             bytes += segment.bytes;
+            knowsSources &= segment.sourcesKnown;
             own += segment.adopted ? 0 : undelivered;
             adopted += segment.adopted ? undelivered : 0;
             if (segment.unconfirmedMessages() > 0) {
@@ -399,7 +411,8 @@ public final class SpoolQueue {
                 segments.firstAwaited != null,
                 ArrivalSpan.of(segments.all()),
                 rewindsDone,
-                bytes);
+                bytes,
+                knowsSources);
         return oldest;
     }
 }

@@ -50,9 +50,12 @@ class ExportRulesTest {
     @CsvSource(textBlock = """
         delivery.spool.SourcePositions$Exact.takes, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
         delivery.spool.DeviceQueues.sharedMessagesBefore, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
-        delivery.replay.MessageMoves.isPassDue,     0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
-        delivery.replay.MessageMoves.endPassAtEnd,  0, eachPassEndsAlthoughTheDevicesGoOnSending
-        delivery.spool.DeviceQueues.hasTurn,        1, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.replay.PassSchedule.isDue,         0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.replay.PassSchedule.isAtEnd,       0, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.replay.PassSchedule.isDue,         1, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
+        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.spool.DeviceQueues.hasTurn,        1, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
         """)
     void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), ManyThrottledDevicesTest.class, test);

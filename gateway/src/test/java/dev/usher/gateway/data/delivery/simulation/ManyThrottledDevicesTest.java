@@ -3,6 +3,7 @@ package dev.usher.gateway.data.delivery.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,13 +57,17 @@ class ManyThrottledDevicesTest {
         run.status = _ -> 503;
         sendFor(run, 20);
         throttle(run);
-        sendFor(run, 60);
+        for (int i = 0; i < 8; i++) {
+            sendFor(run, 10);
+            assertThat(passes(run)).as("one pass at a time").hasSizeLessThanOrEqualTo(2);
+        }
 
         var latest = run.send(0, 1);
         run.pass(1);
 
         assertThat(run.stored).containsAll(latest);
-        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(80_000);
+        // The outage, two pauses in which 64 Devices each have a try, and a move.
+        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(20_000 + 2 * 30_000 + 10_000);
     }
 
     @Test
@@ -83,18 +88,54 @@ class ManyThrottledDevicesTest {
     void eachPassEndsAlthoughTheDevicesGoOnSending() {
         var run = gateway(SimulatedSetup.Transport.TCP);
         throttle(run);
+        run.world.exportRoundBytes = 64 << 10;
         var seen = new HashSet<Integer>();
         for (int i = 0; i < 1000; i++) {
             run.send(i % DEVICES, 1);
             run.world.time.pass(100);
-            var passes = Objects.requireNonNull(run.gateway.spool()).queues().stream()
-                    .map(queue -> queue.id.pass())
-                    .filter(pass -> pass > 0)
-                    .toList();
-            assertThat(passes).hasSizeLessThanOrEqualTo(2);
-            seen.addAll(passes);
+            seen.addAll(passes(run));
         }
 
-        assertThat(seen).hasSizeGreaterThan(3);
+        assertThat(seen).hasSizeBetween(3, 6);
+    }
+
+    @Test
+    void afterARestartNoOtherDeviceWaitsForAPass() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        throttle(run);
+        sendFor(run, 40);
+        run.gateway.kill();
+        run.startNextProcess();
+
+        var sent = run.send(0, 1);
+        run.pass(2);
+
+        assertThat(run.stored).containsAll(sent);
+    }
+
+    @Test
+    void theEndOfAnOutageBeginsNoPass() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        run.answerMillis = 300;
+        run.status = _ -> 503;
+        run.sendFor(1, DEVICES, 1);
+        run.pass(21);
+        var before = passes(run);
+        run.status = _ -> 204;
+        run.send(DEVICES, 1);
+
+        for (int i = 0; i < 50; i++) {
+            run.world.time.pass(100);
+            assertThat(passes(run)).isSubsetOf(before);
+        }
+        assertThat(before).containsExactly(1);
+        run.assertValidArrivedOnceInOrder();
+    }
+
+    private static List<Integer> passes(ScriptedExports run) {
+        return Objects.requireNonNull(run.gateway.spool()).queues().stream()
+                .map(queue -> queue.id.pass())
+                .filter(pass -> pass > 0)
+                .toList();
     }
 }
