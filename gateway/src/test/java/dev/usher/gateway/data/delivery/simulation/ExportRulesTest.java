@@ -55,7 +55,7 @@ class ExportRulesTest {
         delivery.replay.PassSchedule.isDue,         1, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
         delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
-        delivery.spool.DeviceQueues.hasTurn,        1, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.spool.DeviceQueues.hasTurn,        1, noPassBeginsWhileAnotherWaitsForAnAnswer
         """)
     void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), ManyThrottledDevicesTest.class, test);

@@ -57,10 +57,7 @@ class ManyThrottledDevicesTest {
         run.status = _ -> 503;
         sendFor(run, 20);
         throttle(run);
-        for (int i = 0; i < 8; i++) {
-            sendFor(run, 10);
-            assertThat(passes(run)).as("one pass at a time").hasSizeLessThanOrEqualTo(2);
-        }
+        sendFor(run, 80);
 
         var latest = run.send(0, 1);
         run.pass(1);
@@ -132,10 +129,28 @@ class ManyThrottledDevicesTest {
         run.assertValidArrivedOnceInOrder();
     }
 
+    @Test
+    void noPassBeginsWhileAnotherWaitsForAnAnswer() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        run.world.exportRoundBytes = 64 << 10;
+        throttle(run);
+        sendFor(run, 20);
+        var usual = run.status;
+        run.status = messages -> messages.getFirst().device == DEVICES - 1 ? -1 : usual.applyAsInt(messages);
+
+        for (int i = 0; i < 70; i++) {
+            run.sendFor(1, HEALTHY, 1);
+            assertThat(passes(run))
+                    .hasSizeLessThanOrEqualTo(2)
+                    .allMatch(pass -> pass <= passes(run).getFirst() + 1);
+        }
+    }
+
     private static List<Integer> passes(ScriptedExports run) {
         return Objects.requireNonNull(run.gateway.spool()).queues().stream()
                 .map(queue -> queue.id.pass())
                 .filter(pass -> pass > 0)
+                .sorted()
                 .toList();
     }
 }
