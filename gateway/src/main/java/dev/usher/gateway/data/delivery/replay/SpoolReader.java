@@ -130,7 +130,8 @@ public final class SpoolReader {
 
     private void onChunk(@Nullable SpoolChunk chunk, boolean consumed) {
         reading = false;
-        exhausted = chunk == null;
+        // It needs no empty read, which might never come while messages keep arriving.
+        exhausted = chunk == null || chunk.isLast();
         reachedEnd |= exhausted;
         foundMore = !exhausted;
         if (chunk == null) {
@@ -151,7 +152,7 @@ public final class SpoolReader {
         return stopped || exhausted && liftedBarriers == queue.liftedBarriers();
     }
 
-    /// False if the last read has found nothing, or it reads no more. A Device's queue can also grow while refused
+    /// False if the last read has come to the end, or it reads no more. A Device's queue can also grow while refused
     /// messages leave no room to read, and its search needs the newest message then.
     boolean hasUnread() {
         return !stopped && (foundMore || queue.id.device() != null && queue.appendedMessages() > appendedAtRead);
@@ -162,9 +163,12 @@ public final class SpoolReader {
         return reachedEnd;
     }
 
-    /// Allows a read after one that found nothing, if the queue has messages.
+    /// Allows a read after one that came to the end, if the queue has messages.
     public void wake() {
-        exhausted = queue.undeliveredMessages() == 0;
+        // Hundreds of Devices can wait in queues of their own, whose empty reads would keep the spool's thread busy.
+        boolean unchanged =
+                queue.id.device() != null && queue.appendedMessages() == appendedAtRead && !queue.hasUnread();
+        exhausted = queue.undeliveredMessages() == 0 || exhausted && unchanged;
         foundMore &= !exhausted;
     }
 

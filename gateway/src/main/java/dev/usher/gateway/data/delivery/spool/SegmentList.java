@@ -131,7 +131,11 @@ final class SegmentList {
             segment.advancePast(part);
             segment.saveCursor();
         }
-        return new SpoolChunk(part.batches(), new SpoolChunk.Receipt(segment, part));
+        return new SpoolChunk(part.batches(), new SpoolChunk.Receipt(segment, part), !hasUnread());
+    }
+
+    boolean hasUnread() {
+        return all().stream().anyMatch(Segment::hasUnread);
     }
 
     void confirm(List<SpoolChunk.Receipt> receipts) {

@@ -3,7 +3,9 @@ package dev.usher.gateway.data.delivery.spool;
 import java.util.List;
 
 /// What one read of a queue brought. Receipts must go back to the queue in the order of the reads.
-public record SpoolChunk(List<SpoolBatch> batches, Receipt receipt) {
+///
+/// @param isLast whether the queue had nothing more to read
+public record SpoolChunk(List<SpoolBatch> batches, Receipt receipt, boolean isLast) {
 
     /// Names the end of a chunk without holding its messages. *Immutable.*
     public static final class Receipt {

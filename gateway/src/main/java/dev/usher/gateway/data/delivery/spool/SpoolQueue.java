@@ -72,7 +72,7 @@ public final class SpoolQueue {
 
     private long rewindsDone;
 
-    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0, true);
+    private volatile Backlog backlog = new Backlog(0, 0, false, ArrivalSpan.NONE, 0, 0, true, false);
 
     /// How many of the appended messages had been read when a read last found no more.
     private volatile long readToEnd;
@@ -101,7 +101,8 @@ public final class SpoolQueue {
             ArrivalSpan span,
             long rewinds,
             long bytes,
-            boolean knowsSources) {}
+            boolean knowsSources,
+            boolean hasUnread) {}
 
     /// @param main null unless this is a side queue
     SpoolQueue(SpoolDisk disk, QueueName id, @Nullable SpoolQueue main) {
@@ -232,6 +233,11 @@ public final class SpoolQueue {
         return rewindsRequested.get() > now.rewinds ? 1 : 0;
     }
 
+    /// Whether its segments have something that no read has returned.
+    public boolean hasUnread() {
+        return backlog.hasUnread;
+    }
+
     public long appendedMessages() {
         return appended.get();
     }
@@ -296,7 +302,7 @@ public final class SpoolQueue {
             try {
                 write();
                 chunk = segments.read(consume);
-                if (chunk == null && segments.all().stream().noneMatch(Segment::hasUnread)) {
+                if (!segments.hasUnread()) {
                     readToEnd = stored;
                 }
             } finally {
@@ -392,12 +398,14 @@ public final class SpoolQueue {
         long own = 0;
         long bytes = 0;
         boolean knowsSources = true;
+        boolean hasUnread = false;
         long adopted = 0;
         long oldest = Long.MAX_VALUE;
         long steppedMillis = disk.clock.steppedMillis();
         for (var segment : segments.all()) {
             int undelivered = segment.messages - segment.deliveredMessages;
             bytes += segment.bytes;
+            hasUnread |= segment.hasUnread();
             knowsSources &= segment.sourcesKnown;
             own += segment.adopted ? 0 : undelivered;
             adopted += segment.adopted ? undelivered : 0;
@@ -412,7 +420,8 @@ public final class SpoolQueue {
                 ArrivalSpan.of(segments.all()),
                 rewindsDone,
                 bytes,
-                knowsSources);
+                knowsSources,
+                hasUnread);
         return oldest;
     }
 }

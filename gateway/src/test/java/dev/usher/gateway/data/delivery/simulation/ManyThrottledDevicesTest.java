@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -144,6 +145,24 @@ class ManyThrottledDevicesTest {
                     .hasSizeLessThanOrEqualTo(2)
                     .allMatch(pass -> pass <= passes(run).getFirst() + 1);
         }
+    }
+
+    @Test
+    void aReplayGoesOnAlthoughEachReadFindsNewMessages() {
+        var run = gateway(SimulatedSetup.Transport.TCP);
+        run.world.exportRoundBytes = 1 << 20;
+        run.world.taskDelay = Duration.ofMillis(250);
+        run.status = _ -> 503;
+        for (int i = 0; i < 500; i++) {
+            if (i == 10) {
+                throttle(run);
+            }
+            run.send(i % (4 * HEALTHY), 1);
+            run.world.time.pass(100);
+        }
+        run.pass(5);
+
+        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(30_000);
     }
 
     private static List<Integer> passes(ScriptedExports run) {
