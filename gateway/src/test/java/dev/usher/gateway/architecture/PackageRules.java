@@ -170,6 +170,8 @@ record PackageRules(String root) {
                             "gateway.control.change",
                             "gateway.control.cluster",
                             "gateway.control.channel",
+                            "gateway.control.api.json",
+                            "foundation.probe",
                             "foundation.configreader",
                             "membership.protocol",
                             "foundation.time")),

@@ -99,7 +99,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
         gateway().declare(CLUSTER.formatted(FreePorts.reserveConsecutive(1), FreePorts.reserveConsecutive(2)));
         var rollout = api().get("/clusters/west/rollout").mergeIn(new JsonObject("""
                 {"id": "1", "state": "paused", "from": "1.0.0", "to": "1.1.0", "started_by": "ops", "started_at": "%1$s", "skipped": [],
-                 "steps": [{"director": "west-1", "state": "done", "to": "1.1.0", "started_at": "%1$s", "ended_at": "%1$s"}],
+                 "steps": [{"director": "west-1", "state": "done", "checks_only": true, "to": "1.1.0", "started_at": "%1$s", "ended_at": "%1$s"}],
                  "ledger": {"requests_in": 0, "streams_in": 0, "failed": 0,
                    "messages": {"received": 5000, "handed_over": 4997, "failed": 3, "possibly_duplicated": 0}}}
                 """.formatted(NOW)));
@@ -110,6 +110,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
 
         assertThat(update.locator(".failures")).hasText("3 messages failed");
         assertThat(update).not().containsText("No requests were counted");
+        assertThat(update).containsText("Only the checks have judged 1.1.0 on west-1");
     }
 
     private static void answer(Route route, JsonObject body) {

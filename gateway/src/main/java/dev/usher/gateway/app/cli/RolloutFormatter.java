@@ -50,6 +50,7 @@ record RolloutFormatter(ZoneId zone) {
     String report(JsonObject status) {
         var lines = new ArrayList<>(progress(status));
         objects(status, "steps").forEach(step -> addParagraph(lines, problems(step, text(status, "reason"))));
+        addParagraph(lines, checksOnly(status));
         if (status.getValue("id") != null) {
             addParagraph(lines, totals(status));
         }
@@ -180,6 +181,17 @@ record RolloutFormatter(ZoneId zone) {
             output.stream().skip(omitted).forEach(line -> lines.add("  | " + line.replace("\t", "    ")));
         }
         return lines;
+    }
+
+    private static List<String> checksOnly(JsonObject status) {
+        var names = objects(status, "steps").stream()
+                .filter(step -> step.getBoolean("checks_only", false))
+                .map(step -> text(step, "director"))
+                .collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? List.of()
+                : List.of("Only the checks have judged " + text(status, "to") + " on " + names
+                        + ": no gateway reported traffic.");
     }
 
     private List<String> totals(JsonObject status) {

@@ -7,6 +7,9 @@ import dev.usher.gateway.control.rollout.plan.ClusterUpdatePlanner;
 import dev.usher.gateway.control.rollout.plan.ClusterUpdateRecord;
 import dev.usher.gateway.control.rollout.plan.CoordinatorLease;
 import dev.usher.gateway.control.rollout.plan.ObservedCluster;
+import dev.usher.gateway.control.rollout.plan.Rollout;
+import dev.usher.gateway.control.rollout.plan.SoakReport;
+import dev.usher.gateway.control.rollout.plan.SoakWatch;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.InternalStateTransaction;
@@ -14,6 +17,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.TrafficLedger;
 import dev.usher.membership.protocol.UpdateStepRules;
@@ -31,8 +35,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// This gateway's part in the rollouts of one cluster. It always holds Directors and counts traffic; while it has
-/// the lease it also decides, and sends the orders.
+/// This gateway's part in the rollouts of one cluster. It always holds Directors, counts traffic and reports on soaks;
+/// while it has the lease it also decides, and sends the orders.
 ///
 /// Each decision is made within a transaction that renews the lease, and its order is sent after the commit. So
 /// the store knows of every order, and a successor repeats it. *Confined to the poller's thread,* except for
@@ -59,11 +63,15 @@ final class RolloutCoordinator {
     private final Executor ownThread;
     private final RolloutDirectorHolds holds;
     private final UnsavedStepLedgers ledgers = new UnsavedStepLedgers();
+    private final SoakWatch soakWatch = new SoakWatch();
+    private final DirectorPortProbes portProbes;
     private final ProblemMemory problems = new ProblemMemory();
 
     private List<DirectorSettings> directors = List.of();
     private @Nullable StoredClusterUpdate stored;
     private long storedChangeCount = -1;
+    private StoredSoakReports reports = StoredSoakReports.NONE;
+    private OwnFindings findings = new OwnFindings(Map.of(), SoakReport.NONE);
     /// The last reading in which the lease was valid.
     private @Nullable StoredClusterUpdate coordinated;
 
@@ -86,9 +94,18 @@ final class RolloutCoordinator {
 
     private record Idle(ClusterSidecars cluster, StoredClusterUpdate stored, RolloutView view) {}
 
+    private record OwnFindings(Map<DirectorName, Map<ServiceName, Boolean>> ports, SoakReport report) {
+        ObservedCluster addTo(ObservedCluster observed, List<SoakReport.Received> others) {
+            return observed.withPorts(ports).withReports(report, others);
+        }
+    }
+
     /// @param directive to send to the Director of the open step; null for none
     private record Round(
-            StoredClusterUpdate stored, @Nullable Directive directive, boolean skipped) {}
+            StoredClusterUpdate stored,
+            StoredSoakReports reports,
+            @Nullable Directive directive,
+            boolean skipped) {}
 
     RolloutCoordinator(ClusterName name, RolloutDependencies dependencies, Executor ownThread) {
         this.name = name;
@@ -96,6 +113,7 @@ final class RolloutCoordinator {
         this.ticker = dependencies.ticker();
         this.ownThread = ownThread;
         this.holds = new RolloutDirectorHolds(dependencies.clusterStates());
+        this.portProbes = new DirectorPortProbes(ticker);
         this.lastRoundNanos = ticker.nanos() - ROUND_NANOS;
         this.storeAwayNanos = ticker.nanos() - AFTER_OUTAGE_NANOS;
         this.notBetterNanos = ticker.nanos();
@@ -132,11 +150,21 @@ final class RolloutCoordinator {
             notBetterNanos = ticker.nanos();
         }
         long now = known.nowMillis(ticker);
-        mustWrite =
-                ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS && hasWork(known.state(), cluster, observed, now);
+        findings = find(known.state().active(), observed, now);
+        var withReports = findings.addTo(observed, reports.after(known.ageMillis(ticker)));
+        mustWrite = ticker.nanos() - storeAwayNanos >= AFTER_OUTAGE_NANOS
+                && hasWork(known.state(), cluster, withReports, now);
         var view = RolloutView.of(cluster, known, observed, now);
         idle = known.state().active() == null && isIdle(cluster) ? new Idle(cluster, known, view) : null;
         return availability.writable() ? view : view.withoutStore();
+    }
+
+    private OwnFindings find(@Nullable Rollout active, ObservedCluster observed, long now) {
+        var wanted = SoakWatch.portsToTry(missedChanges ? null : active, observed, now);
+        var ports = portProbes.poll(
+                directors.stream().filter(each -> wanted.contains(each.name())).toList(),
+                active == null ? 0 : active.steps().size());
+        return new OwnFindings(ports, soakWatch.next(active, observed.withPorts(ports), ticker.nanos()));
     }
 
     /// Ends its holds and its status, as a reload may have kept the cluster and its Directors without their sidecars.
@@ -216,10 +244,11 @@ final class RolloutCoordinator {
             var self = candidate(0); // The transaction sets the epoch.
             lastRoundNanos = ticker.nanos();
             var known = stored;
-            round = store.writeInternalState(transaction -> decide(transaction, self, known, unsaved));
+            var own = findings;
+            round = store.writeInternalState(transaction -> decide(transaction, self, known, unsaved, own));
         } else {
-            round = store.read(
-                    transaction -> new Round(StoredClusterUpdate.read(transaction, name, ticker), null, false));
+            round = store.read(transaction -> new Round(
+                    StoredClusterUpdate.read(transaction, name, ticker), StoredSoakReports.NONE, null, false));
         }
         return round.thenAcceptAsync(
                         result -> {
@@ -236,7 +265,8 @@ final class RolloutCoordinator {
             InternalStateTransaction transaction,
             CoordinatorLease.Candidate self,
             @Nullable StoredClusterUpdate known,
-            Map<UnsavedStepLedgers.StepKey, TrafficLedger> unsaved) {
+            Map<UnsavedStepLedgers.StepKey, TrafficLedger> unsaved,
+            OwnFindings own) {
         var rows = transaction.rollouts();
         unsaved.forEach((key, ledger) -> rows.putLedger(name, key.rollout(), key.step(), self.gateway(), ledger));
         var before = StoredClusterUpdate.read(transaction, name, ticker);
@@ -244,11 +274,14 @@ final class RolloutCoordinator {
         boolean waitsForGrowth = before.state().active() == null
                 && !RolloutRepository.checkNotGrowing(transaction, name).isEmpty();
         if (cluster == null || waitsForGrowth || wasClockSetForward(known, before)) {
-            return new Round(before, null, true);
+            return new Round(before, StoredSoakReports.NONE, null, true);
         }
         // There is no estate before a gateway has had a control channel, and then no sidecar to send an order to.
         var estate = transaction.estate().orElse(new CertificateAuthorityAndEnrolmentRows.EstateRow("", 0));
-        var observed = dependencies.observer().observe(cluster, before, transaction);
+        var exchanged = before.state().active() == null
+                ? StoredSoakReports.NONE
+                : StoredSoakReports.exchange(transaction, name, dependencies.self(), own.report);
+        var observed = own.addTo(dependencies.observer().observe(cluster, before, transaction), exchanged.others());
         var result = next(before.state(), self.withEpoch(estate.epoch()), cluster, observed, before.readMillis());
         before.write(rows, name, result.state());
         RolloutActivity.between(name, before.state().rollout(), result.state().rollout())
@@ -256,6 +289,7 @@ final class RolloutCoordinator {
         var order = result.order();
         return new Round(
                 before.withState(result.state()),
+                exchanged,
                 order == null
                         ? null
                         : directive(order, estate.name(), result.state().lease()),
@@ -292,6 +326,7 @@ final class RolloutCoordinator {
             coordinated = round.stored;
         }
         stored = round.stored;
+        reports = round.reports;
         missedChanges = false;
         lastRoundSkipped = round.skipped;
         term = state.lease().holder().equals(dependencies.self().toString())

@@ -10,6 +10,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep;
 import dev.usher.gateway.control.rollout.plan.VersionChange;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -148,7 +149,13 @@ final class StoredRolloutFormat {
                 .put("since", step.sinceMillis())
                 .put("unconfirmed_gateways", step.unconfirmedGateways())
                 .put("problem", step.problem())
-                .put("output", step.output());
+                .put("output", step.output())
+                .put(
+                        "services",
+                        step.checks().services().stream()
+                                .map(ServiceName::value)
+                                .toList())
+                .put("without_traffic", step.checks().withoutTraffic());
     }
 
     private static RolloutStep step(JsonObject json) {
@@ -158,6 +165,10 @@ final class StoredRolloutFormat {
                 json.getString("to"),
                 json.getBoolean("rollback"));
         var unconfirmed = json.getJsonArray("unconfirmed_gateways");
+        // Releases up to 0.4.0 drop the keys of the checks; the step then requires no port.
+        var services = texts(json.getJsonArray("services", JsonArray.of())).stream()
+                .map(ServiceName::new)
+                .toList();
         return new RolloutStep(
                 json.getInteger("number"),
                 change,
@@ -166,7 +177,8 @@ final class StoredRolloutFormat {
                 json.getLong("since"),
                 unconfirmed == null ? null : texts(unconfirmed),
                 json.getString("problem"),
-                json.getString("output"));
+                json.getString("output"),
+                new RolloutStep.Checks(services, json.getBoolean("without_traffic", false)));
     }
 
     private static List<String> texts(JsonArray array) {

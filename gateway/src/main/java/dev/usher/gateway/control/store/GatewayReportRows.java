@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.store;
 
+import dev.usher.gateway.core.model.ClusterName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,11 @@ public interface GatewayReportRows {
 
     /// One part of the overview of each process that wrote it in this time; of very many, the newest.
     List<OverviewRow> overviews(String part, Duration within);
+
+    /// The part in which gateways report on the rollouts of a cluster.
+    static String soakPart(ClusterName cluster) {
+        return "soak " + cluster;
+    }
 
     /// The content of the incidents of all gateways; of too many, the latest.
     List<String> incidents(int countMax);

@@ -2995,6 +2995,7 @@ components:
         problem: {type: [string, "null"]}
         output: {type: [string, "null"], description: "What the update driver printed: start and end, 8 KiB at most"}
         unconfirmed_gateways: {type: array, items: {type: string}, description: Gateways that had not confirmed the drain by its timeout}
+        checks_only: {type: boolean, description: "Whether only checks have judged the new version, as no gateway reported traffic during the soak"}
         started_at: {$ref: "#/components/schemas/Time"}
         ended_at: {$ref: "#/components/schemas/OptionalTime"}
         ledger: {$ref: "#/components/schemas/Ledger"}

@@ -37,6 +37,15 @@ class RolloutCommandIT {
     private final FakeTicker time = new FakeTicker();
 
     @Test
+    void theStatusNamesTheDirectorsThatOnlyChecksHaveJudged() throws IOException {
+        rollout(
+                "status eu",
+                status("completed", ended("d-1", "done"), ended("d-2", "done").put("checks_only", true)));
+
+        assertThat(out.toString()).contains("Only the checks have judged 1.1 on d-2: no gateway reported traffic.");
+    }
+
+    @Test
     void watchPrintsEachChangeOnceAndThenTheReportWithTheLastCounts() throws IOException {
         var waiting = status("waiting").put("reason", "Only 2 Directors are healthy.");
         var step =

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep;
 import dev.usher.gateway.control.rollout.plan.VersionChange;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,8 @@ class StoredRolloutFormatTest {
                         6,
                         List.of("g2"),
                         "problem",
-                        "\"out\"\n\0"),
+                        "\"out\"\n\0",
+                        new RolloutStep.Checks(List.of(new ServiceName("syslog")), true)),
                 new RolloutStep(
                         2,
                         new VersionChange(director, "b", "a", true),
@@ -41,7 +43,8 @@ class StoredRolloutFormatTest {
                         8,
                         null,
                         "",
-                        ""));
+                        "",
+                        RolloutStep.Checks.NONE));
         var intent = new RolloutIntent(RolloutIntent.Goal.UNDO, 9, "pause", Set.of(director));
         var rollout = new Rollout(10, request, "2.4.0", 11, intent, steps, "reason", 12);
         var gateways = List.of(

@@ -1,8 +1,11 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.DirectorQuorum;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -12,10 +15,38 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param directors all that are configured
 /// @param liveGateways names of those with a recent heartbeat in the store
-public record ObservedCluster(boolean enabled, List<ObservedDirector> directors, Set<String> liveGateways) {
+/// @param ports of the Directors that this gateway has just tried, whether each service accepted a TCP connection
+/// @param reports the latest of each gateway process, including this one
+public record ObservedCluster(
+        boolean enabled,
+        List<ObservedDirector> directors,
+        Set<String> liveGateways,
+        Map<DirectorName, Map<ServiceName, Boolean>> ports,
+        List<SoakReport.Received> reports) {
     public ObservedCluster {
         directors = List.copyOf(directors);
         liveGateways = Set.copyOf(liveGateways);
+        ports = Map.copyOf(ports);
+        reports = List.copyOf(reports);
+    }
+
+    /// Without what only a coordinator needs.
+    public ObservedCluster(boolean enabled, List<ObservedDirector> directors, Set<String> liveGateways) {
+        this(enabled, directors, liveGateways, Map.of(), List.of());
+    }
+
+    public ObservedCluster withPorts(Map<DirectorName, Map<ServiceName, Boolean>> tried) {
+        return new ObservedCluster(enabled, directors, liveGateways, tried, reports);
+    }
+
+    public ObservedCluster withReports(SoakReport own, List<SoakReport.Received> others) {
+        var all = new ArrayList<>(others);
+        all.add(new SoakReport.Received(own, true, 0));
+        return new ObservedCluster(enabled, directors, liveGateways, ports, all);
+    }
+
+    boolean reachesNoDirector() {
+        return count(ObservedDirector::passesChecks) == 0;
     }
 
     @Nullable
@@ -35,7 +66,9 @@ public record ObservedCluster(boolean enabled, List<ObservedDirector> directors,
                 : new ObservedCluster(
                         true,
                         directors.stream().map(ObservedDirector::asEnabled).toList(),
-                        liveGateways);
+                        liveGateways,
+                        ports,
+                        reports);
     }
 
     public int count(Predicate<ObservedDirector> condition) {

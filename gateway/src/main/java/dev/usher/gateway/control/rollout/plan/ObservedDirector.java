@@ -54,4 +54,13 @@ public record ObservedDirector(
     boolean servesVersion(String expected) {
         return sidecar != null && isAvailable() && VersionSyntax.isSame(version, expected);
     }
+
+    boolean passesChecks() {
+        return health == Health.HEALTHY || traffic.ejected();
+    }
+
+    /// By the checks of its sidecar, which do not depend on a gateway's network.
+    boolean failsOwnChecks() {
+        return sidecar != null && sidecar.getChecksFail();
+    }
 }

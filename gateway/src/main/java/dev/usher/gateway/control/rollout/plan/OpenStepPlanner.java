@@ -4,12 +4,15 @@ import static dev.usher.gateway.control.rollout.plan.RolloutDecision.withoutOrde
 
 import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One decision about the open step of a rollout. *Immutable.*
@@ -81,8 +84,7 @@ record OpenStepPlanner(
                 : RolloutPlanner.notConnected(target);
         var waiting = connected && !overdue ? rollout : rollout.waitingFor(silence);
         if (step.state() == State.CANCELLING) {
-            boolean diedInDrain =
-                    !connected && !step.isDrained() && target.health() == ObservedDirector.Health.UNHEALTHY;
+            boolean diedInDrain = !connected && !step.isDrained() && gates.isDown(cluster, target);
             return overdue && (isSkipped() || diedInDrain)
                     ? withoutOrder(rollout.withStep(step.enter(isSkipped() ? State.SKIPPED : State.CANCELLED, now)))
                     : new RolloutDecision(waiting, Update.Order.CANCEL);
@@ -183,7 +185,8 @@ record OpenStepPlanner(
         }
         long soakMillis = change.rollback() ? 0 : rollout.options().soak().toMillis();
         long millis = now - step.sinceMillis();
-        var traffic = target.traffic();
+        var findings = gates.findings(cluster, rollout.stepId(step));
+        var traffic = findings.traffic();
         if (!change.rollback()
                 && millis >= Math.min(soakMillis, WARM_UP_MILLIS)
                 && VersionSyntax.isSame(target.version(), change.to())
@@ -192,17 +195,47 @@ record OpenStepPlanner(
                     + ", the other Directors " + traffic.otherErrors() + " of " + traffic.otherRequests();
             return fail(step.withProblem(problem).enter(State.FAILED, now), true);
         }
-        if (gates.hasSoaked(target, step, Math.max(soakMillis, RolloutPlanner.RETURN_MILLIS), now)) {
-            return pauseAfterCanaries(rollout.withStep(step.enter(State.DONE, now)));
+        var closed = findings.closedServices(step.checks().services());
+        if (!closed.isEmpty() && findings.keepsPortClosed() && VersionSyntax.isSame(target.version(), change.to())) {
+            var problem = "no longer accepts connections for " + names(closed) + " at " + change.to();
+            return fail(step.withProblem(problem).enter(State.FAILED, now), true);
         }
+        long neededMillis = Math.max(soakMillis, RolloutPlanner.RETURN_MILLIS);
+        return !traffic.ejected() && gates.hasSoaked(target, step, neededMillis, now)
+                ? afterSoak(findings, closed, Math.max(0, Math.min(target.availableMillis(), millis) - neededMillis))
+                : duringSoak(findings, soakMillis);
+    }
+
+    /// @param endedMillis how long ago the soak ended
+    private Rollout afterSoak(SoakFindings findings, List<ServiceName> closed, long endedMillis) {
+        if (!closed.isEmpty()) {
+            return endedMillis < SoakFindings.DELAY_MILLIS_MAX
+                    ? rollout
+                    : rollout.waitingFor("no gateway can connect to " + names(closed) + " of " + target.name());
+        }
+        boolean judged = !step.change().rollback();
+        return judged && gates.awaitsReport(findings, endedMillis)
+                ? rollout
+                : pauseAfterCanaries(rollout.withStep(
+                        step.soaked(judged && findings.traffic().requests() == 0, now)));
+    }
+
+    private static String names(List<ServiceName> services) {
+        return services.stream().map(ServiceName::value).collect(Collectors.joining(", "));
+    }
+
+    private Rollout duringSoak(SoakFindings findings, long soakMillis) {
+        var change = step.change();
+        var traffic = findings.traffic();
+        long millis = now - step.sinceMillis();
         if (target.sidecar() == null) {
             return rollout.waitingFor(RolloutPlanner.notConnected(target));
         }
-        if (target.servesVersion(change.to()) || millis < HEALTH_TIMEOUT_MILLIS_MIN) {
+        if ((target.servesVersion(change.to()) && !traffic.ejected()) || millis < HEALTH_TIMEOUT_MILLIS_MIN) {
             return rollout;
         }
         boolean otherVersion = !target.version().isEmpty() && !VersionSyntax.isSame(target.version(), change.to());
-        boolean broken = target.enabled() && (otherVersion || target.health() == ObservedDirector.Health.UNHEALTHY);
+        boolean broken = target.enabled() && (otherVersion || target.failsOwnChecks() || findings.keepsFailing());
         long timeoutMillis = Math.max(
                 rollout.options().healthTimeout().toMillis(), traffic.ejected() ? soakMillis + EJECTION_MILLIS_MAX : 0);
         if (broken && millis >= timeoutMillis) {
@@ -211,6 +244,9 @@ record OpenStepPlanner(
                     .enter(State.FAILED, now);
             // Another version is not from this rollout, whose record may be from a restored backup.
             return fail(failed, !change.rollback() && !otherVersion);
+        }
+        if (!broken && cluster.reachesNoDirector()) {
+            return rollout.waitingFor("the coordinator reaches no Director");
         }
         return rollout.waitingFor(
                 target.name() + (broken ? " is not healthy at " : " is not in rotation at ") + change.to());

@@ -1,8 +1,11 @@
 package dev.usher.gateway.control.rollout.plan;
 
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.Status;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -21,7 +24,7 @@ class RolloutGates {
 
     /// Why `target` may not stay out of rotation. Rolling an unhealthy Director back takes nothing from the cluster.
     final @Nullable String beforeInstall(ObservedCluster cluster, ObservedDirector target, boolean rollback) {
-        if (rollback && target.health() == ObservedDirector.Health.UNHEALTHY) {
+        if (rollback && isDown(cluster, target)) {
             return null;
         }
         if (!cluster.enabled()) {
@@ -72,5 +75,39 @@ class RolloutGates {
     boolean hasSoaked(ObservedDirector target, RolloutStep step, long soakMillis, long now) {
         return target.servesVersion(step.change().to())
                 && Math.min(target.availableMillis(), now - step.sinceMillis()) >= soakMillis;
+    }
+
+    /// Whether `target` is unhealthy for another reason than that this gateway is cut off.
+    boolean isDown(ObservedCluster cluster, ObservedDirector target) {
+        return target.health() == ObservedDirector.Health.UNHEALTHY
+                && (target.failsOwnChecks() || !cluster.reachesNoDirector());
+    }
+
+    /// Whether `target` is unhealthy or ejected at this gateway, while another Director is not.
+    boolean failsAlone(ObservedCluster cluster, ObservedDirector target) {
+        return target.health() == ObservedDirector.Health.UNHEALTHY
+                && cluster.count(director -> director.health() == ObservedDirector.Health.HEALTHY) > 0;
+    }
+
+    /// Whether this gateway's requests so far say nothing about a version. They fail before its health checks do.
+    boolean disregardsTraffic(ObservedCluster cluster) {
+        return cluster.reachesNoDirector();
+    }
+
+    SoakFindings findings(ObservedCluster cluster, String stepId) {
+        return new SoakFindings(stepId, cluster.reports());
+    }
+
+    boolean awaitsReport(SoakFindings findings, long endedMillis) {
+        return findings.awaitsReport(endedMillis);
+    }
+
+    /// The services that must accept connections after a step, by what they did before it.
+    List<ServiceName> requiredServices(Map<ServiceName, Boolean> ports) {
+        return ports.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.comparing(ServiceName::value))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.usher.gateway.control.rollout.plan.RolloutStep.State;
 import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +85,7 @@ record RolloutPlanner(RolloutGates gates) {
         }
         var change = Objects.requireNonNull(possible.get(target.name()));
         var closedGate = gates.beforeDrain(cluster, target, change.rollback());
-        return closedGate == null ? beginStep(rollout, change, now) : rollout.waitingFor(closedGate);
+        return closedGate == null ? beginStep(rollout, change, cluster, now) : rollout.waitingFor(closedGate);
     }
 
     /// Why this Director cannot make its change now, whatever the others do; null if it can.
@@ -153,12 +155,18 @@ record RolloutPlanner(RolloutGates gates) {
         return !soaked && Math.abs(now - last.sinceMillis()) < RETURN_MILLIS;
     }
 
-    private static Rollout beginStep(Rollout rollout, VersionChange change, long now) {
+    private Rollout beginStep(Rollout rollout, VersionChange change, ObservedCluster cluster, long now) {
         int number = rollout.steps().size() + 1;
         if (number > (change.rollback() ? 2 * STEPS_MAX : STEPS_MAX)) {
             return giveUp(rollout, "given up after " + rollout.steps().size() + " steps", now);
         }
-        return rollout.withStep(RolloutStep.begin(number, change, now));
+        var ports = change.rollback()
+                ? Map.<ServiceName, Boolean>of()
+                : cluster.ports().get(change.director());
+        // The ports are tried as soon as the rollout waits for nothing else.
+        return ports == null
+                ? rollout.waitingFor("")
+                : rollout.withStep(RolloutStep.begin(number, change, gates.requiredServices(ports), now));
     }
 
     /// Ends it as failed, and takes nothing back.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,14 @@ public record RolloutStep(
         long sinceMillis,
         @Nullable List<String> unconfirmedGateways,
         String problem,
-        String output) {
+        String output,
+        Checks checks) {
+
+    /// @param services those that accepted TCP connections before the drain
+    /// @param withoutTraffic whether the soak has ended without any traffic at the new version
+    public record Checks(List<ServiceName> services, boolean withoutTraffic) {
+        public static final Checks NONE = new Checks(List.of(), false);
+    }
 
     public enum State {
         DRAINING,
@@ -45,8 +53,8 @@ public record RolloutStep(
         }
     }
 
-    static RolloutStep begin(int number, VersionChange change, long now) {
-        return new RolloutStep(number, change, now, State.DRAINING, now, null, "", "");
+    static RolloutStep begin(int number, VersionChange change, List<ServiceName> services, long now) {
+        return new RolloutStep(number, change, now, State.DRAINING, now, null, "", "", new Checks(services, false));
     }
 
     public DirectorName director() {
@@ -71,18 +79,26 @@ public record RolloutStep(
     }
 
     RolloutStep enter(State next, long now) {
-        return new RolloutStep(number, change, startedMillis, next, now, unconfirmedGateways, problem, output);
+        return new RolloutStep(number, change, startedMillis, next, now, unconfirmedGateways, problem, output, checks);
     }
 
     RolloutStep withUnconfirmedGateways(List<String> gateways) {
-        return new RolloutStep(number, change, startedMillis, state, sinceMillis, gateways, problem, output);
+        return new RolloutStep(number, change, startedMillis, state, sinceMillis, gateways, problem, output, checks);
     }
 
     RolloutStep withProblem(String text) {
-        return new RolloutStep(number, change, startedMillis, state, sinceMillis, unconfirmedGateways, text, output);
+        return new RolloutStep(
+                number, change, startedMillis, state, sinceMillis, unconfirmedGateways, text, output, checks);
     }
 
     RolloutStep withOutput(String text) {
-        return new RolloutStep(number, change, startedMillis, state, sinceMillis, unconfirmedGateways, problem, text);
+        return new RolloutStep(
+                number, change, startedMillis, state, sinceMillis, unconfirmedGateways, problem, text, checks);
+    }
+
+    RolloutStep soaked(boolean withoutTraffic, long now) {
+        var result = new Checks(checks.services, withoutTraffic);
+        return new RolloutStep(
+                number, change, startedMillis, State.DONE, now, unconfirmedGateways, problem, output, result);
     }
 }

@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.rollout.plan;
 
-/// How a Director and the rest of its cluster have served this gateway since it was last taken out. *Immutable.*
+/// How a Director and the rest of its cluster have served gateways since it was last taken out. *Immutable.*
 ///
 /// @param errors exchanges that it failed, or rejected while its peers accepted such requests
 /// @param ejected whether its health checks pass, but live traffic has ejected one of its services
@@ -25,5 +25,18 @@ public record TrafficSinceReturn(long requests, long errors, long otherRequests,
                 otherRequests - earlier.otherRequests,
                 otherErrors - earlier.otherErrors,
                 ejected);
+    }
+
+    TrafficSinceReturn plus(TrafficSinceReturn other) {
+        return new TrafficSinceReturn(
+                requests + other.requests,
+                errors + other.errors,
+                otherRequests + other.otherRequests,
+                otherErrors + other.otherErrors,
+                ejected || other.ejected);
+    }
+
+    TrafficSinceReturn withEjected(boolean value) {
+        return new TrafficSinceReturn(requests, errors, otherRequests, otherErrors, value);
     }
 }

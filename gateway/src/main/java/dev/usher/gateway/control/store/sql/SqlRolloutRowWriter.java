@@ -2,6 +2,7 @@ package dev.usher.gateway.control.store.sql;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.RolloutRowWriter;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.TrafficLedger;
@@ -51,6 +52,7 @@ final class SqlRolloutRowWriter extends SqlRolloutRowReader implements RolloutRo
     void removeAll(ClusterName cluster) {
         if (sql.update("delete from cluster_update where cluster = ?", cluster) > 0) {
             removeRecordsUpTo(cluster, Integer.MAX_VALUE);
+            sql.update("delete from gateway_overview where part = ?", GatewayReportRows.soakPart(cluster));
             counters.markRolloutsChanged();
         }
     }

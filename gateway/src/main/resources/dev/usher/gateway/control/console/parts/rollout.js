@@ -56,7 +56,7 @@ export function rolloutSection(rollout, cluster) {
           <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
           ${isRunning(rollout) ? progressBar(rollout) : nothing}
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
-          ${rollout.steps.length ? [ledger(rollout), messageLedger(rollout.ledger)] : nothing}
+          ${rollout.steps.length ? [ledger(rollout), messageLedger(rollout.ledger), checksOnly(rollout)] : nothing}
         </div>
         ${
           can('CLUSTER_UPDATE')
@@ -155,6 +155,12 @@ function messageLedger({ messages }) {
       >
     </p>
   `;
+}
+
+function checksOnly({ steps, to }) {
+  const names = steps.filter((step) => step.checks_only).map((step) => step.director);
+  if (!names.length) return nothing;
+  return html`<p class="muted">Only the checks have judged ${to} on ${listing(names)}: no gateway reported traffic.</p>`;
 }
 
 /** The buttons, each beside what it will do. */

@@ -3,9 +3,11 @@ package dev.usher.gateway.control.rollout.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.testkit.SeededRuns;
 import dev.usher.membership.protocol.proto.Status;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs [RolloutSimulation] with many seeds: never two Directors out, never below a majority on purpose, never an
 /// update without a finished drain, always an end or a reason for waiting, never a rollout that nobody wished for.
-/// Then breaks each rule, to show that the simulation would notice.
+/// No bad version passes, and no good one fails. Then breaks each rule, to show that the simulation would notice.
 @Tag("simulations")
 class RolloutPlannerSim {
     private static final int SCHEDULES = 30_000;
@@ -118,6 +120,76 @@ class RolloutPlannerSim {
             @Override
             boolean hasSoaked(ObservedDirector target, RolloutStep step, long soakMillis, long now) {
                 return super.hasSoaked(target, step, 0, now);
+            }
+        });
+    }
+
+    @Test
+    void findsAJudgementByTheCoordinatorsTrafficAlone() {
+        assertFinds("done although its requests fail", new RolloutGates() {
+            @Override
+            SoakFindings findings(ObservedCluster cluster, String stepId) {
+                return new SoakFindings(stepId, List.of(cluster.reports().getLast()));
+            }
+        });
+    }
+
+    @Test
+    void findsASoakThatDoesNotWaitForLateReports() {
+        assertFinds("done although its requests fail", new RolloutGates() {
+            @Override
+            boolean awaitsReport(SoakFindings findings, long endedMillis) {
+                return false;
+            }
+        });
+    }
+
+    @Test
+    void findsASoakThatIgnoresPorts() {
+        assertFinds("done with a closed port", new RolloutGates() {
+            @Override
+            List<ServiceName> requiredServices(Map<ServiceName, Boolean> ports) {
+                return List.of();
+            }
+        });
+    }
+
+    @Test
+    void findsASoakThatRequiresPortsWhichWereNeverOpen() {
+        assertFinds("a good version has failed", new RolloutGates() {
+            @Override
+            List<ServiceName> requiredServices(Map<ServiceName, Boolean> ports) {
+                return List.copyOf(ports.keySet());
+            }
+        });
+    }
+
+    @Test
+    void findsAJudgementByTheChecksOfAnIsolatedGateway() {
+        assertFinds("a good version has failed", new RolloutGates() {
+            @Override
+            boolean failsAlone(ObservedCluster cluster, ObservedDirector target) {
+                return target.health() == ObservedDirector.Health.UNHEALTHY;
+            }
+        });
+    }
+
+    @Test
+    void findsAJudgementByTheTrafficOfAnIsolatedGateway() {
+        assertFinds("a good version has failed", new RolloutGates() {
+            @Override
+            boolean disregardsTraffic(ObservedCluster cluster) {
+                return false;
+            }
+        });
+    }
+
+    @Test
+    void findsAnIsolatedCoordinatorThatTakesADirectorForDead() {
+        assertFinds("below a majority on purpose", new RolloutGates() {
+            @Override
+            boolean isDown(ObservedCluster cluster, ObservedDirector target) {
+                return target.health() == ObservedDirector.Health.UNHEALTHY;
             }
         });
     }

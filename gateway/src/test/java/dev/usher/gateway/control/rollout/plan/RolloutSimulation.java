@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.rollout.plan.SimulatedDirector.Defect;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Update;
@@ -15,20 +16,23 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One seeded schedule: two gateways roll a cluster out by the real [ClusterUpdatePlanner], second by second. For the
-/// first minute Directors, sidecars and gateways crash, links and the store are cut, orders are lost, repeated and
-/// late, reports are late, and an operator gives random commands. Then everything is repaired.
+/// One seeded schedule: two or three gateways with unequal traffic roll a cluster out by the real
+/// [ClusterUpdatePlanner], second by second. For the first minute Directors, sidecars and gateways crash, links, routes
+/// and the store are cut, orders are lost, repeated and late, the reports of sidecars and gateways are late, and an
+/// operator gives random commands. Then everything is repaired.
 /// With [#withSettings], the `update` settings are edited all the time, and must not undo what the operator did.
 ///
 /// The checks use what is true in the simulated world, not what a gateway sees. *Confined to one thread.*
 final class RolloutSimulation {
     static final String OLD = "2.4.0";
     static final String NEW = "2.5.0";
-    static final List<String> GATEWAYS = List.of("gateway-1", "gateway-2");
+    static final List<String> GATEWAYS = List.of("gateway-1", "gateway-2", "gateway-3");
 
     private static final int[] SIZES = {3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 5, 5, 5, 7, 15};
+    private static final int[] REQUEST_RATES = {0, 0, 1, 20};
     private static final int FAULT_SECONDS = 60;
     private static final int SECONDS_MAX = 600;
     private static final long SOAK_MILLIS = 3_000;
@@ -38,7 +42,7 @@ final class RolloutSimulation {
     private final ClusterUpdatePlanner rules;
     private final boolean sidecarsCheckTerms;
     private final List<SimulatedDirector> directors = new ArrayList<>();
-    private final GatewayState[] gateways = {new GatewayState(), new GatewayState()};
+    private final List<SimulatedCoordinator> gateways;
     private final PriorityQueue<Message> network =
             new PriorityQueue<>(Comparator.comparingLong(Message::arrivalMillis));
     private final Set<Integer> stepsGivenUp = new HashSet<>();
@@ -50,24 +54,22 @@ final class RolloutSimulation {
 
     private record Message(SimulatedDirector director, Update order, long term, long arrivalMillis) {}
 
-    private static final class GatewayState {
-        boolean alive = true;
-        boolean storeCut;
-        int starts;
-        long term;
-
-        boolean usesStore() {
-            return alive && !storeCut;
-        }
-    }
-
     RolloutSimulation(Random seeded, RolloutGates gates, boolean sidecarsCheckTerms) {
         // The first numbers of neighbouring seeds are alike.
         this.random = new Random(seeded.nextLong());
         this.rules = new ClusterUpdatePlanner(gates);
         this.sidecarsCheckTerms = sidecarsCheckTerms;
+        this.gateways = IntStream.range(0, 2 + random.nextInt(2))
+                .mapToObj(index -> new SimulatedCoordinator(index, gates))
+                .toList();
+        gateways.forEach(gateway -> gateway.requestsPerSecond = REQUEST_RATES[random.nextInt(REQUEST_RATES.length)]);
         for (int number = SIZES[random.nextInt(SIZES.length)]; number > 0; number--) {
-            var director = new SimulatedDirector(number);
+            var director = new SimulatedDirector(number, gateways.size());
+            director.defect = switch (random.nextInt(30)) {
+                case 0, 1 -> Defect.FAILS_REQUESTS;
+                case 2 -> Defect.CLOSES_PORT;
+                default -> Defect.NONE;
+            };
             director.installFails = random.nextInt(30) == 0;
             director.failsInSoak = random.nextInt(30) == 0;
             director.rollbackFails = random.nextInt(30) == 0;
@@ -134,13 +136,15 @@ final class RolloutSimulation {
         directors.forEach(director -> director.work(random, now));
         exchangeReports();
         var before = rollout();
-        int first = random.nextInt(2);
-        coordinate(first);
-        coordinate(1 - first);
+        gateways.forEach(gateway -> gateway.relay(directors, now));
+        int first = random.nextInt(gateways.size());
+        for (int i = 0; i < gateways.size(); i++) {
+            coordinate((first + i) % gateways.size());
+        }
         boolean explained = before.hasEnded()
                 || !before.reason().isEmpty()
                 || before.intent().isPaused();
-        boolean coordinated = gateways[0].usesStore() || gateways[1].usesStore();
+        boolean coordinated = gateways.stream().anyMatch(SimulatedCoordinator::usesStore);
         unexplainedSeconds = explained || !coordinated || !before.equals(rollout()) ? 0 : unexplainedSeconds + 1;
         require(unexplainedSeconds <= UNEXPLAINED_SECONDS_MAX, "waiting without a reason");
     }
@@ -150,18 +154,14 @@ final class RolloutSimulation {
         var director = step != null && random.nextBoolean()
                 ? director(step.director())
                 : directors.get(random.nextInt(directors.size()));
-        int index = random.nextInt(2);
-        var gateway = gateways[index];
-        switch (random.nextInt(24)) {
+        int index = random.nextInt(gateways.size());
+        var gateway = gateways.get(index);
+        switch (random.nextInt(30)) {
             case 0, 1, 2 -> director.alive = !director.alive;
             case 3, 4 -> director.sidecarAlive = !director.sidecarAlive;
             case 5, 6, 7 -> director.links[index].cut = !director.links[index].cut;
             case 8, 9 -> gateway.storeCut = !gateway.storeCut;
-            case 10, 11, 12 -> {
-                gateway.alive = !gateway.alive;
-                gateway.starts++;
-                gateway.term = 0;
-            }
+            case 10, 11, 12 -> gateway.stopOrStart();
             case 13 -> director.drainedByOperator = !director.drainedByOperator;
             case 14 -> command(OperatorRolloutRules::pause);
             case 15 -> command(random.nextBoolean() ? OperatorRolloutRules::abort : OperatorRolloutRules::undo);
@@ -169,14 +169,18 @@ final class RolloutSimulation {
                 command(operator -> operator.skip(director.name));
                 director.everSkipped |= rollout().intent().skipped().contains(director.name);
             }
+            case 17 -> gateway.isolated = !gateway.isolated;
+            case 18 -> gateways.forEach(each -> each.isolated = true);
+            case 19, 20, 21 -> gateway.delayReports(random);
             default -> repair();
         }
     }
 
     private void repair() {
-        for (int i = 0; i < gateways.length; i++) {
-            gateways[i].alive = true;
-            gateways[i].storeCut = false;
+        for (int i = 0; i < gateways.size(); i++) {
+            gateways.get(i).alive = true;
+            gateways.get(i).storeCut = false;
+            gateways.get(i).isolated = false;
             for (var director : directors) {
                 director.links[i].cut = false;
                 director.alive = true;
@@ -230,10 +234,11 @@ final class RolloutSimulation {
         int present = count(director -> director.sidecarAlive);
         var step = store.openStep();
         for (var director : directors) {
-            for (int i = 0; i < gateways.length; i++) {
+            for (int i = 0; i < gateways.size(); i++) {
                 var link = director.links[i];
-                link.lostStore |= !gateways[i].usesStore();
-                if (link.cut || !gateways[i].alive || !director.sidecarAlive) {
+                link.lostStore |= !gateways.get(i).usesStore();
+                link.lostRoute |= gateways.get(i).isolated;
+                if (link.cut || !gateways.get(i).alive || !director.sidecarAlive) {
                     link.received = null;
                     link.drainReported = false;
                     link.lostStream = true;
@@ -252,23 +257,36 @@ final class RolloutSimulation {
     private ObservedCluster observe(int gateway) {
         var observed = new ArrayList<ObservedDirector>(directors.size());
         directors.forEach(director -> observed.add(director.observe(gateway, random.nextInt(4), now)));
-        var self = GATEWAYS.get(gateway);
-        return new ObservedCluster(
-                true,
-                observed,
-                gateways[1 - gateway].usesStore() ? Set.of(self, GATEWAYS.get(1 - gateway)) : Set.of(self));
+        var live = new HashSet<String>();
+        for (int i = 0; i < gateways.size(); i++) {
+            if (i == gateway || gateways.get(i).usesStore()) {
+                live.add(GATEWAYS.get(i));
+            }
+        }
+        return new ObservedCluster(true, observed, live);
     }
 
     private void coordinate(int index) {
-        var gateway = gateways[index];
+        var gateway = gateways.get(index);
         var before = rollout();
-        if (!gateway.usesStore() || (before.hasEnded() && settings == null)) {
+        if (!gateway.alive || (before.hasEnded() && settings == null)) {
             return;
         }
-        store = settings == null ? store : settings.note(store, index, now);
+        var observed = gateway.inspect(store.active(), observe(index), directors, now);
+        if (gateway.storeCut) {
+            return;
+        }
+        // A third gateway shares the file of the second.
+        int file = Math.min(index, 1);
+        store = settings == null ? store : settings.note(store, file, now);
         var self = new CoordinatorLease.Candidate(
                 GATEWAYS.get(index) + " " + gateway.starts, 1, gateway.term, random.nextInt(3) == 0);
-        var result = rules.next(store, self, settings == null ? null : settings.of(index), observe(index), now);
+        var result = rules.next(
+                store,
+                self,
+                settings == null ? null : settings.of(file),
+                gateway.exchange(observed, gateways, now),
+                now);
         var after = Objects.requireNonNull(result.state().rollout());
         if (after.number() != before.number()) {
             // The settings may only finish the operator's work. That second rollout is not simulated.
@@ -279,11 +297,16 @@ final class RolloutSimulation {
         gateway.term =
                 store.lease().holder().equals(self.gateway()) ? store.lease().term() : 0;
         checkSoak(before);
+        checkFailure(before);
         noteStepGivenUp(before, index);
         var order = result.order();
         if (order != null) {
             var target = director(rollout().steps().getLast().director());
-            checkOrder(order, target, rollout().steps().size() > before.steps().size());
+            checkOrder(
+                    order,
+                    target,
+                    index,
+                    rollout().steps().size() > before.steps().size());
             if (target.links[index].received != null) {
                 send(target, order, gateway.term);
             }
@@ -297,8 +320,12 @@ final class RolloutSimulation {
         }
     }
 
-    private void checkOrder(Update order, SimulatedDirector target, boolean beginsStep) {
-        if (order.getOrder() == Update.Order.CANCEL || (order.getRollback() && !target.isHealthy())) {
+    private void checkOrder(Update order, SimulatedDirector target, int gateway, boolean beginsStep) {
+        // An isolated coordinator has only the sidecar's report, which may be late.
+        var link = target.links[gateway];
+        boolean down =
+                !target.isHealthy() || (link.unreachable && link.received != null && link.received.getChecksFail());
+        if (order.getOrder() == Update.Order.CANCEL || (order.getRollback() && down)) {
             return;
         }
         Predicate<SimulatedDirector> serves =
@@ -319,6 +346,38 @@ final class RolloutSimulation {
             require(
                     director.version.equals(NEW) && now - director.availableSince >= SOAK_MILLIS,
                     "done without a soak");
+            require(!director.has(Defect.CLOSES_PORT), "done with a closed port");
+            checkTraffic(director, step.sinceMillis(), rollout().steps().getLast());
+        }
+    }
+
+    /// A busy gateway that had no fault during the step has seen enough, however late it reports.
+    private void checkTraffic(SimulatedDirector director, long soakSince, RolloutStep done) {
+        boolean seen = IntStream.range(0, gateways.size()).anyMatch(i -> {
+            var link = director.links[i];
+            var gateway = gateways.get(i);
+            return gateway.requestsPerSecond > 1
+                    && !link.lostStore
+                    && !link.lostRoute
+                    && link.traffic.requests() > 0
+                    && link.usedSince - Math.max(soakSince, director.availableSince) < SOAK_MILLIS;
+        });
+        require(!seen || !director.has(Defect.FAILS_REQUESTS), "done although its requests fail");
+        require(!seen || !done.checks().withoutTraffic(), "traffic was overlooked");
+        require(
+                done.checks().withoutTraffic() || gateways.stream().anyMatch(gateway -> gateway.requestsPerSecond > 0),
+                "silent about the lack of traffic");
+    }
+
+    private void checkFailure(Rollout before) {
+        var step = before.openStep();
+        if (step != null
+                && step.state() == RolloutStep.State.SOAKING
+                && rollout().steps().getLast().state() == RolloutStep.State.FAILED) {
+            var director = director(step.director());
+            require(
+                    director.failsInSoak || director.everDead || director.everSkipped || director.defect != Defect.NONE,
+                    "a good version has failed");
         }
     }
 

@@ -6,15 +6,19 @@ import dev.usher.gateway.core.config.cluster.RollingUpdateSettings;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.config.cluster.SampleSettings;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.GatewayDrain;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +39,22 @@ final class ScriptedRollout {
     Set<String> liveGateways = Set.of("g1");
     long now = START.toEpochMilli();
 
+    /// Of other gateways.
+    List<SoakReport.Received> reports = List.of();
+
+    private final SoakWatch watch = new SoakWatch();
+
     static final class Machine {
         String version = "2.4.0";
         boolean enabled = true;
         boolean healthy = true;
+        boolean reachable = true;
         boolean connected = true;
         boolean drainedByOperator;
         int inFlight;
         long availableMillis;
         TrafficSinceReturn traffic = TrafficSinceReturn.NONE;
+        Map<ServiceName, Boolean> ports = Map.of();
         final Status.Builder status =
                 Status.newBuilder().setCanUpdate(true).setPresent(3).setConfigured(3);
     }
@@ -118,11 +129,18 @@ final class ScriptedRollout {
     void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now += 1_000;
-            machines.forEach(
-                    machine -> machine.availableMillis = machine.healthy ? machine.availableMillis + 1_000 : 0);
+            machines.forEach(machine -> machine.availableMillis =
+                    machine.healthy && machine.reachable ? machine.availableMillis + 1_000 : 0);
             var self = new CoordinatorLease.Candidate(gateway, 1, state.lease().term(), false);
+            var observed = observe();
+            var own = watch.next(state.active(), observed, TimeUnit.MILLISECONDS.toNanos(now));
             var result = new ClusterUpdatePlanner()
-                    .next(state.withSettingsOf(gateway, update, now), self, update, observe(), now);
+                    .next(
+                            state.withSettingsOf(gateway, update, now),
+                            self,
+                            update,
+                            observed.withReports(own, reports),
+                            now);
             state = result.state();
             if (result.order() != null && target().connected) {
                 var status = target().status;
@@ -159,8 +177,10 @@ final class ScriptedRollout {
 
     ObservedCluster observe() {
         var directors = new ArrayList<ObservedDirector>();
+        var ports = new HashMap<DirectorName, Map<ServiceName, Boolean>>();
         for (var machine : machines) {
             var status = machine.status
+                    .setChecksFail(!machine.healthy && !machine.traffic.ejected())
                     .clearGatewayDrains()
                     .addGatewayDrains(GatewayDrain.newBuilder().setGateway("g1").setDrained(machine.inFlight == 0))
                     .build();
@@ -168,7 +188,7 @@ final class ScriptedRollout {
                     new DirectorName("d" + (directors.size() + 1)),
                     machine.version,
                     machine.enabled,
-                    machine.healthy ? Health.HEALTHY : Health.UNHEALTHY,
+                    machine.healthy && machine.reachable ? Health.HEALTHY : Health.UNHEALTHY,
                     machine.drainedByOperator
                             || (machine.connected
                                     && UpdateStepRules.holdsDirector(
@@ -177,7 +197,8 @@ final class ScriptedRollout {
                     machine.availableMillis,
                     machine.traffic,
                     machine.connected ? status : null));
+            ports.put(directors.getLast().name(), machine.ports);
         }
-        return new ObservedCluster(true, directors, liveGateways);
+        return new ObservedCluster(true, directors, liveGateways).withPorts(ports);
     }
 }

@@ -1,22 +1,28 @@
 package dev.usher.gateway.control.rollout.plan;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.GatewayDrain;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A Director with its sidecar, which follows orders by the real [UpdateStepRules], and what each gateway does with
 /// it. *Confined to the simulation's thread.*
 final class SimulatedDirector {
     private static final long DRAIN_ABANDONED_MILLIS = 60_000;
+    private static final ServiceName HTTP = new ServiceName("http");
+    private static final ServiceName SYSLOG = new ServiceName("syslog");
+    private static final ServiceName UDP = new ServiceName("udp");
 
     final DirectorName name;
-    final Link[] links = {new Link(), new Link()};
+    final Link[] links;
     String version = RolloutSimulation.OLD;
     UpdateStep step = UpdateStep.getDefaultInstance();
     boolean alive = true;
@@ -27,15 +33,28 @@ final class SimulatedDirector {
     boolean rollbackFails;
     /// The new version passes the sidecar's verification, and is unhealthy from then on.
     boolean failsInSoak;
+    Defect defect = Defect.NONE;
+    boolean everDead;
     long availableSince;
     long highestTerm;
 
     private long phaseSince;
     private Status status = Status.getDefaultInstance();
 
+    /// Of a new version that passes its health checks.
+    enum Defect {
+        NONE,
+        FAILS_REQUESTS,
+        CLOSES_PORT
+    }
+
     /// Between one gateway and this Director.
     static final class Link {
         boolean cut;
+        boolean unreachable;
+        long reachableSince;
+        long usedSince;
+        TrafficSinceReturn traffic = TrafficSinceReturn.NONE;
         /// The last status that has arrived at the gateway; null without a stream.
         @Nullable
         Status received;
@@ -46,10 +65,21 @@ final class SimulatedDirector {
         boolean drainReported;
         boolean lostStream;
         boolean lostStore;
+        boolean lostRoute;
     }
 
-    SimulatedDirector(int number) {
+    SimulatedDirector(int number, int gateways) {
+        this.links = Stream.generate(Link::new).limit(gateways).toArray(Link[]::new);
         this.name = new DirectorName("director-" + number);
+    }
+
+    boolean has(Defect kind) {
+        return defect == kind && version.equals(RolloutSimulation.NEW);
+    }
+
+    Map<ServiceName, Boolean> ports(int gateway) {
+        boolean open = isHealthy() && !links[gateway].unreachable;
+        return Map.of(HTTP, open, SYSLOG, open && !has(Defect.CLOSES_PORT), UDP, false);
     }
 
     boolean isOut() {
@@ -89,6 +119,7 @@ final class SimulatedDirector {
                 link.drainReported = false;
                 link.lostStream = false;
                 link.lostStore = false;
+                link.lostRoute = false;
             }
         }
         step = next;
@@ -105,6 +136,7 @@ final class SimulatedDirector {
         } else if (sidecarAlive && driverRuns() && (random.nextBoolean() || now - phaseSince > 5_000)) {
             finishDriver(now);
         }
+        everDead |= !alive;
         if (!isAvailable()) {
             availableSince = now;
         }
@@ -129,14 +161,20 @@ final class SimulatedDirector {
         phaseSince = now;
     }
 
+    private boolean failsChecks() {
+        return !isHealthy() && !driverRuns();
+    }
+
     Status status(int present, int configured, long now) {
         if (step.getPhase() != Phase.DRAINING
                 && status.getPresent() == present
+                && status.getChecksFail() == failsChecks()
                 && status.getUpdateStep().equals(step)) {
             return status;
         }
         var next = Status.newBuilder()
                 .setCanUpdate(true)
+                .setChecksFail(failsChecks())
                 .setVersion(version)
                 .setPresent(present)
                 .setConfigured(configured)
@@ -160,11 +198,11 @@ final class SimulatedDirector {
                 name,
                 received == null ? "" : received.getVersion(),
                 true,
-                isHealthy() ? ObservedDirector.Health.HEALTHY : ObservedDirector.Health.UNHEALTHY,
+                isHealthy() && !link.unreachable ? ObservedDirector.Health.HEALTHY : ObservedDirector.Health.UNHEALTHY,
                 link.held || drainedByOperator,
                 inFlight,
-                now - availableSince,
-                TrafficSinceReturn.NONE,
+                now - Math.max(availableSince, link.reachableSince),
+                link.traffic,
                 received);
     }
 }

@@ -45,6 +45,7 @@ record RolloutResponse(
             @NullIfEmpty String problem,
             @NullIfEmpty String output,
             List<String> unconfirmedGateways,
+            boolean checksOnly,
             long startedEpochMillis,
             @Nullable Long endedEpochMillis,
             Ledger ledger) {}
@@ -131,6 +132,7 @@ record RolloutResponse(
                 step.problem(),
                 step.output(),
                 Objects.requireNonNullElse(step.unconfirmedGateways(), List.of()),
+                step.checks().withoutTraffic(),
                 step.startedMillis(),
                 step.isOpen() ? null : step.sinceMillis(),
                 ledger(ledgers.getOrDefault(step.number(), TrafficLedger.EMPTY)));

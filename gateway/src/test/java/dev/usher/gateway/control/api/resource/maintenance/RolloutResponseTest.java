@@ -21,7 +21,8 @@ class RolloutResponseTest {
     @Test
     void aStepShowsItsChangeAndItsLedger() {
         var change = new VersionChange(new DirectorName("west-a"), "2.4.0", "2.5.0", false);
-        var step = new RolloutStep(1, change, 1000, RolloutStep.State.DRAINING, 2000, null, "", "text");
+        var step = new RolloutStep(
+                1, change, 1000, RolloutStep.State.DRAINING, 2000, null, "", "text", RolloutStep.Checks.NONE);
         var request = new RolloutRequest("2.5.0", RolloutOptions.DEFAULTS, "ops@example.com");
         var intent = new RolloutIntent(RolloutIntent.Goal.UPDATE, 0, "", Set.of());
         var rollout = new Rollout(1, request, "2.4.0", 0, intent, List.of(step), "", 0);
@@ -32,6 +33,7 @@ class RolloutResponseTest {
         assertThat(json.getJsonArray("steps").encode()).isEqualToIgnoringWhitespace("""
                 [{"number": 1, "director": "west-a", "rollback": false, "from": "2.4.0", "to": "2.5.0",
                   "state": "draining", "problem": null, "output": "text", "unconfirmed_gateways": [],
+                  "checks_only": false,
                   "started_at": "1970-01-01T00:00:01Z", "ended_at": null,
                   "ledger": {"requests_in": 1, "streams_in": 2, "handed_over": 3, "failed": 4, "retried": 5,
                              "possibly_duplicated": 6, "longest_wait_ms": 7,

@@ -1,0 +1,81 @@
+package dev.usher.gateway.control.rollout;
+
+import dev.usher.foundation.probe.Probe;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.foundation.probe.ProbeTarget;
+import dev.usher.foundation.probe.ProbeThreads;
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.model.ServiceName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// Tries which services of some Directors accept a TCP connection. It never blocks, and has at most one attempt for
+/// each wanted port under way. *Confined to one thread.*
+final class DirectorPortProbes {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Ticker ticker;
+    private final Map<DirectorSettings, Attempts> running = new HashMap<>();
+    private final Map<DirectorSettings, Map<ServiceName, Boolean>> results = new HashMap<>();
+    private int steps;
+
+    private record Attempts(long startedNanos, Map<ServiceName, CompletableFuture<ProbeResult>> byService) {}
+
+    DirectorPortProbes(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /// Starts the attempts that are due, and returns the latest results. Forgets all other Directors.
+    ///
+    /// @param stepsBegun keeps a result from before an installation from counting after it
+    Map<DirectorName, Map<ServiceName, Boolean>> poll(List<DirectorSettings> wanted, int stepsBegun) {
+        var kept = stepsBegun == steps ? wanted : List.<DirectorSettings>of();
+        steps = stepsBegun;
+        running.keySet().retainAll(kept);
+        results.keySet().retainAll(kept);
+        wanted.forEach(this::advance);
+        return results.entrySet().stream()
+                .collect(Collectors.toMap(each -> each.getKey().name(), Map.Entry::getValue));
+    }
+
+    private void advance(DirectorSettings director) {
+        var attempts = running.computeIfAbsent(director, this::start);
+        if (!attempts.byService.values().stream().allMatch(CompletableFuture::isDone)) {
+            return;
+        }
+        if (attempts.byService.values().stream().allMatch(DirectorPortProbes::isConclusive)) {
+            results.put(
+                    director,
+                    attempts.byService.entrySet().stream()
+                            .collect(Collectors.toUnmodifiableMap(
+                                    Map.Entry::getKey,
+                                    each -> each.getValue().join().ok())));
+        } else {
+            results.remove(director);
+        }
+        if (ticker.nanos() - attempts.startedNanos >= INTERVAL_NANOS) {
+            running.put(director, start(director));
+        }
+    }
+
+    private static boolean isConclusive(CompletableFuture<ProbeResult> attempt) {
+        return !attempt.isCompletedExceptionally() && attempt.join().cause() != ProbeResult.Cause.LOCAL_LIMIT;
+    }
+
+    private Attempts start(DirectorSettings director) {
+        var byService = new HashMap<ServiceName, CompletableFuture<ProbeResult>>();
+        for (var service : director.services().entrySet()) {
+            var probe = new Probe(new ProbeTarget.Tcp(director.address(), service.getValue(), null), TIMEOUT, ticker);
+            byService.put(service.getKey(), CompletableFuture.supplyAsync(probe::run, ProbeThreads.SHARED));
+        }
+        return new Attempts(ticker.nanos(), byService);
+    }
+}

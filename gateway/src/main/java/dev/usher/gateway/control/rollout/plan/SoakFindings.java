@@ -1,0 +1,64 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What the reports of all gateways together say about one step. Released gateways report nothing. *Immutable.*
+record SoakFindings(String stepId, List<SoakReport.Received> reports) {
+
+    /// A failure counts after this time, since a gateway loses and regains its Directors one by one, and a Director
+    /// opens its ports one by one.
+    static final long LASTING_MILLIS = 10_000;
+
+    /// For how long a report is waited for, and for how long it stands for the present.
+    static final long DELAY_MILLIS_MAX = 15_000;
+
+    /// Also has the requests of gateways that have stopped since.
+    TrafficSinceReturn traffic() {
+        return ofStep(reports.stream())
+                .map(SoakReport::traffic)
+                .reduce(TrafficSinceReturn.NONE, TrafficSinceReturn::plus)
+                .withEjected(
+                        ofStep(current()).anyMatch(report -> report.traffic().ejected()));
+    }
+
+    /// Only a gateway with traffic can eject a Director, but failing checks count only if they pass at no gateway.
+    boolean keepsFailing() {
+        boolean healthySomewhere = ofStep(current()).anyMatch(SoakReport::healthy);
+        return ofStep(current())
+                .anyMatch(report -> report.failingMillis() >= LASTING_MILLIS
+                        && (report.traffic().ejected() || !healthySomewhere));
+    }
+
+    /// Those of `required` that accept a connection from no gateway, or were not tried yet. A service that was removed
+    /// from the Director's settings is no longer required.
+    List<ServiceName> closedServices(List<ServiceName> required) {
+        return required.stream()
+                .filter(service -> ofStep(current())
+                        .map(SoakReport::ports)
+                        .noneMatch(ports -> ports.getOrDefault(service, !ports.isEmpty())))
+                .toList();
+    }
+
+    boolean keepsPortClosed() {
+        return ofStep(current()).anyMatch(report -> report.closedMillis() >= LASTING_MILLIS);
+    }
+
+    /// Whether a gateway has not reported since the soak ended, which was `endedMillis` ago.
+    boolean awaitsReport(long endedMillis) {
+        return endedMillis < DELAY_MILLIS_MAX
+                && current()
+                        .anyMatch(each -> each.ageMillis() > endedMillis
+                                || !each.report().step().equals(stepId));
+    }
+
+    private Stream<SoakReport.Received> current() {
+        return reports.stream().filter(each -> each.live() && each.ageMillis() < DELAY_MILLIS_MAX);
+    }
+
+    private Stream<SoakReport> ofStep(Stream<SoakReport.Received> received) {
+        return received.map(SoakReport.Received::report)
+                .filter(report -> report.step().equals(stepId));
+    }
+}

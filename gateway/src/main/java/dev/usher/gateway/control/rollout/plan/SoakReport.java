@@ -1,0 +1,28 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.Map;
+
+/// What one gateway process finds of the Director that soaks. It is stored as JSON, and a later version may add fields.
+/// *Immutable.*
+///
+/// @param step the id of the step; empty while none soaks
+/// @param traffic has an ejection only while another Director is healthy at this gateway
+/// @param failingMillis for how long in all it was unhealthy beside a healthy Director; 0 unless that is so now
+/// @param ports for each service that was tried, whether it accepted a connection
+/// @param closedMillis for how long without a break it has passed its checks while a required port was closed
+public record SoakReport(
+        String step,
+        TrafficSinceReturn traffic,
+        boolean healthy,
+        long failingMillis,
+        Map<ServiceName, Boolean> ports,
+        long closedMillis) {
+
+    public static final SoakReport NONE = new SoakReport("", TrafficSinceReturn.NONE, false, 0, Map.of(), 0);
+
+    /// A report as a coordinator has it.
+    ///
+    /// @param live whether its process has a recent heartbeat
+    public record Received(SoakReport report, boolean live, long ageMillis) {}
+}

@@ -1,0 +1,127 @@
+package dev.usher.gateway.control.rollout.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.core.model.ServiceName;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// How the first step of a rollout is judged by the reports of several gateways, and by ports.
+class SoakFindingsTest {
+    private static final ServiceName HTTP = new ServiceName("http");
+    private static final ServiceName SYSLOG = new ServiceName("syslog");
+    private static final Map<ServiceName, Boolean> OPEN = Map.of(HTTP, true, SYSLOG, true);
+    private static final Map<ServiceName, Boolean> SYSLOG_CLOSED = Map.of(HTTP, true, SYSLOG, false);
+
+    private final ScriptedRollout cluster = new ScriptedRollout(3);
+
+    SoakFindingsTest() {
+        cluster.director(1).ports = OPEN;
+        cluster.configure("'method': 'immediate', 'version': '2.5.0', 'health_timeout': '5s', 'soak': '20s'");
+        cluster.run(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void aStepSaysWhetherOnlyChecksHaveJudgedIt(int requests, boolean withoutTraffic) {
+        otherReports(new TrafficSinceReturn(requests, 0, 9, 0, false), true, 0);
+
+        assertThat(after(20).state()).isEqualTo(RolloutStep.State.DONE);
+        assertThat(after(0).checks().withoutTraffic()).isEqualTo(withoutTraffic);
+    }
+
+    @Test
+    void aReportIsAwaitedFor15Seconds() {
+        cluster.reports = List.of(new SoakReport.Received(SoakReport.NONE, true, 0));
+
+        assertThat(after(34).state()).isEqualTo(RolloutStep.State.SOAKING);
+        assertThat(after(1).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void theFailuresOfAGatewayThatHasStoppedStillCount() {
+        otherReports(new TrafficSinceReturn(9, 9, 9, 0, false), false, 60_000);
+
+        assertThat(after(10).problem()).startsWith("failed 9 of 9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, FAILED", "false, DONE"})
+    void anEjectionCountsWhileItsGatewayLives(boolean live, RolloutStep.State end) {
+        otherReports(new TrafficSinceReturn(3, 3, 9, 0, true), live, 0);
+
+        assertThat(after(80).state()).isEqualTo(end);
+    }
+
+    @Test
+    void aDirectorThatOnlyItsSidecarReachesIsRolledBack() {
+        cluster.director(1).reachable = false;
+
+        assertThat(after(11).problem()).isEqualTo("did not stay healthy at 2.5.0");
+    }
+
+    @Test
+    void aDirectorThatAnotherGatewayReachesIsNotRolledBack() {
+        cluster.director(1).reachable = false;
+        otherReports(TrafficSinceReturn.NONE, true, 0);
+
+        assertThat(after(100).state()).isEqualTo(RolloutStep.State.SOAKING);
+    }
+
+    @Test
+    void theTargetMayBeTheFirstThatACoordinatorLosesAndTheLastThatItRegains() {
+        cluster.run(15);
+        cluster.director(1).reachable = false;
+        cluster.run(2);
+        cluster.machines.forEach(machine -> machine.reachable = false);
+        cluster.run(100);
+        cluster.director(2).reachable = true;
+        cluster.run(2);
+        cluster.director(1).reachable = true;
+
+        assertThat(after(20).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void aPortThatAnotherGatewayReachesIsOpen() {
+        cluster.director(1).ports = SYSLOG_CLOSED;
+        otherReports(TrafficSinceReturn.NONE, true, 0);
+
+        assertThat(after(20).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void aRemovedServiceIsNoLongerRequired() {
+        cluster.director(1).ports = Map.of(HTTP, true);
+
+        assertThat(after(20).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void aMachineWithoutAnyOpenPortIsLeftToTheHealthChecks() {
+        cluster.director(1).ports = Map.of(HTTP, false, SYSLOG, false);
+
+        cluster.run(100);
+
+        assertThat(cluster.summary()).isEqualTo("waiting: no gateway can connect to http, syslog of d1");
+    }
+
+    private void otherReports(TrafficSinceReturn traffic, boolean live, long ageMillis) {
+        var report = new SoakReport(
+                cluster.rollout().stepId(after(0)),
+                traffic,
+                !traffic.ejected(),
+                traffic.ejected() ? 60_000 : 0,
+                OPEN,
+                0);
+        cluster.reports = List.of(new SoakReport.Received(report, live, ageMillis));
+    }
+
+    private RolloutStep after(int seconds) {
+        cluster.run(seconds);
+        return cluster.rollout().steps().getFirst();
+    }
+}
