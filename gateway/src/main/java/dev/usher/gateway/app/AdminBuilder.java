@@ -19,14 +19,18 @@ import dev.usher.gateway.control.monitoring.ControlPlaneMetrics;
 import dev.usher.gateway.control.monitoring.IssuerMonitor;
 import dev.usher.gateway.control.monitoring.UpkeepFindings;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
+import dev.usher.gateway.control.report.DirectorReach;
 import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.GatewayReportWriter;
+import dev.usher.gateway.control.report.IsolationCheck;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.token.TokenUseRecorder;
+import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -82,6 +86,15 @@ final class AdminBuilder {
                 context.ticker().epochMillis(),
                 () -> reloader.status().orProblems(data.certificates().problems()),
                 data.meters()::certificates);
+        var checks = new ArrayList<>(readiness(data));
+        var isolation = startIsolationCheck(data, control.heartbeat());
+        if (isolation != null) {
+            checks.add(new ReadinessCondition(
+                    "not_isolated",
+                    () -> isolation.problem().isEmpty(),
+                    false,
+                    () -> "failed: " + isolation.problem()));
+        }
         var api = new AdminApiDependencies(
                 info,
                 control.clusterStates(),
@@ -94,15 +107,31 @@ final class AdminBuilder {
                 context::declarations,
                 control.controlChannel()::channel,
                 data.dataPlane().rebalancer()::request,
-                startReports(info, data, control.heartbeat()),
+                startReports(info, data, control.heartbeat(), checks),
                 incidents,
                 data.deviceAccounts()::read,
                 data.dataPlane().explainer(),
                 data.meters().taps,
                 scrape,
-                readiness(data),
+                checks,
                 context.ticker(),
                 events);
+        addGaugesAndFindings(api, data, control, isolation == null ? List::of : isolation::findings);
+        var server = startServer(api, data.certificates());
+        context.onStop(() -> server.stop().await());
+        // Ends the event streams before their connections close.
+        context.onStop(events::close);
+        var localSocket =
+                new LocalSocketLifecycle(new LocalApiServer(vertx, api, localUrl(server.port())), this::describe);
+        context.onStop(localSocket::close);
+        return new Components(server, events, localSocket);
+    }
+
+    private static void addGaugesAndFindings(
+            AdminApiDependencies api,
+            DataPlaneBuilder.Components data,
+            ControlPlaneBuilder.Components control,
+            Supplier<List<Finding>> isolation) {
         var gauges = new ControlPlaneMetrics(api, control.controlChannel()::authority);
         var issuers = new IssuerMonitor(control.jwtChecker());
         data.meters().controlPlaneGauges(out -> {
@@ -112,16 +141,25 @@ final class AdminBuilder {
         var upkeep = new UpkeepFindings(api, control.controlChannel()::authority);
         data.dataPlane()
                 .overview()
-                .include(() -> Stream.concat(issuers.findings().stream(), upkeep.current().stream())
+                .include(() -> Stream.of(isolation.get(), issuers.findings(), upkeep.current())
+                        .flatMap(List::stream)
                         .toList());
-        var server = startServer(api, data.certificates());
-        context.onStop(() -> server.stop().await());
-        // Ends the event streams before their connections close.
-        context.onStop(events::close);
-        var localSocket =
-                new LocalSocketLifecycle(new LocalApiServer(vertx, api, localUrl(server.port())), this::describe);
-        context.onStop(localSocket::close);
-        return new Components(server, events, localSocket);
+    }
+
+    /// Null unless other gateways can use the store.
+    private @Nullable IsolationCheck startIsolationCheck(
+            DataPlaneBuilder.Components data, @Nullable SharedStoreHeartbeat heartbeat) {
+        if (heartbeat == null || !heartbeat.sharedStore()) {
+            return null;
+        }
+        var others = readiness(data);
+        var isolation = new IsolationCheck(heartbeat.store(), heartbeat.self(), context.ticker());
+        var task = isolation.start(
+                context.timers(),
+                () -> DirectorReach.of(context.snapshots().current(), data.health()::statusOf),
+                () -> others.stream().allMatch(check -> check.condition().getAsBoolean()));
+        context.onStop(task::cancel);
+        return isolation;
     }
 
     /// The admin address for a browser on this machine. Without TLS it is not `localhost`, which browsers try at `::1`
@@ -146,8 +184,10 @@ final class AdminBuilder {
     }
 
     private LocalGateway startReports(
-            GatewayInfo info, DataPlaneBuilder.Components data, @Nullable SharedStoreHeartbeat heartbeat) {
-        var checks = readiness(data);
+            GatewayInfo info,
+            DataPlaneBuilder.Components data,
+            @Nullable SharedStoreHeartbeat heartbeat,
+            List<ReadinessCondition> checks) {
         var overview = data.dataPlane().overview();
         Supplier<GatewayReport> report = () -> new GatewayReport(
                 info.version(),

@@ -86,7 +86,10 @@ final class GatewayPrinter {
                                 Stream.ofNullable(gateway.getString("reload_problem")))
                         .flatMap(Function.identity())
                         .collect(Collectors.joining(" "))
-                : "Not ready: " + TextTable.joined(failed);
+                : "Not ready: " + TextTable.joined(failed)
+                        + (failed.contains("not_isolated")
+                                ? ". It reaches no Director, but another gateway does."
+                                : "");
     }
 
     static JsonObject listenerRow(JsonObject listener) {

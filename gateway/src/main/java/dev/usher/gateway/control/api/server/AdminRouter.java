@@ -151,7 +151,9 @@ final class AdminRouter {
         for (var check : dependencies.readinessChecks()) {
             boolean passes = check.condition().getAsBoolean();
             ready &= passes;
-            details.append(passes ? "[+] " : "[-] ").append(check.name()).append(passes ? " ok\n" : " not yet\n");
+            details.append(passes ? "[+] " : "[-] ")
+                    .append(check.name())
+                    .append(passes ? " ok\n" : " " + check.problem().get() + "\n");
         }
         var verbose = context.request().params().contains("verbose") ? details.toString() : "";
         ApiResponseWriter.sendText(context.request(), ready ? 200 : 503, verbose + (ready ? "ready\n" : "not ready\n"));

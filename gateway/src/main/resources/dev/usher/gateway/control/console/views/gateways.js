@@ -91,6 +91,9 @@ function condition(gateway) {
     return { state: 'stale', severity: 'warning', since, reason };
   }
   if (!listeners) return { state, severity: 'ok', reason: 'No report: it is starting, or of an older release.' };
+  if (failed?.includes('not_isolated')) {
+    return { state: 'not_ready', severity: 'error', reason: 'It reaches no Director, but another gateway does.' };
+  }
   if (failed?.length) return { state: 'not_ready', severity: 'error', reason: `It fails ${listing(failed)}.` };
   if (verdict?.severity === 'error') return verdict;
   const certificates = listeners.flatMap((listener) => listener.certificates);

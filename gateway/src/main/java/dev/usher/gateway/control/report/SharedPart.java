@@ -1,0 +1,58 @@
+package dev.usher.gateway.control.report;
+
+import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.GatewayReportRows;
+import dev.usher.gateway.control.store.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// One part that each gateway process stores of itself when it changes, for the others to read. *Confined to one
+/// thread,* except for [#ofOthers].
+final class SharedPart {
+    /// Heartbeats say whether a row is current; this only removes those of processes that are gone.
+    private static final Duration KEPT_TIME = Duration.ofHours(1);
+
+    private final String name;
+    private final Store store;
+    private final GatewayInstance self;
+    private final Ticker ticker;
+
+    private CompletableFuture<?> write = CompletableFuture.completedFuture(true);
+    private String written = "";
+    private long writtenNanos;
+
+    SharedPart(String name, Store store, GatewayInstance self, Ticker ticker) {
+        this.name = name;
+        this.store = store;
+        this.self = self;
+        this.ticker = ticker;
+    }
+
+    /// To be called periodically, as it does nothing during an earlier write. Empty content equals a missing row.
+    CompletableFuture<?> offer(String content) {
+        boolean refreshDue =
+                !content.isEmpty() && ticker.nanos() - writtenNanos >= GatewayReportWriter.REFRESH_INTERVAL.toNanos();
+        if (write.isDone() && (write.isCompletedExceptionally() || refreshDue || !content.equals(written))) {
+            written = content;
+            writtenNanos = ticker.nanos();
+            write = store.writeInternalState(transaction -> {
+                transaction.gatewayReports().putOverview(self, name, content, KEPT_TIME);
+                return true;
+            });
+        }
+        return write;
+    }
+
+    /// The rows of the other processes that have a recent heartbeat.
+    CompletableFuture<List<GatewayReportRows.OverviewRow>> ofOthers() {
+        return store.read(transaction -> {
+            var live = transaction.activeGateways();
+            return transaction.gatewayReports().overviews(name, KEPT_TIME).stream()
+                    .filter(row -> !row.gateway().equals(self)
+                            && live.contains(row.gateway().toString()))
+                    .toList();
+        });
+    }
+}
