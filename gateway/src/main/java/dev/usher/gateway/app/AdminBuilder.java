@@ -24,6 +24,7 @@ import dev.usher.gateway.control.report.GatewayReport;
 import dev.usher.gateway.control.report.GatewayReportWriter;
 import dev.usher.gateway.control.report.IsolationCheck;
 import dev.usher.gateway.control.report.LocalGateway;
+import dev.usher.gateway.control.report.SharedDeviceAccounts;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.verdict.Finding;
@@ -117,6 +118,7 @@ final class AdminBuilder {
                 context.ticker(),
                 events);
         addGaugesAndFindings(api, data, control, isolation == null ? List::of : isolation::findings);
+        shareDeviceAccounts(api);
         var server = startServer(api, data.certificates());
         context.onStop(() -> server.stop().await());
         // Ends the event streams before their connections close.
@@ -144,6 +146,16 @@ final class AdminBuilder {
                 .include(() -> Stream.of(isolation.get(), issuers.findings(), upkeep.current())
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    private void shareDeviceAccounts(AdminApiDependencies api) {
+        var local = api.localGateway();
+        var store = local.sharedStore();
+        var stored = api.storeDependencies();
+        if (store != null && stored != null) {
+            var shared = new SharedDeviceAccounts(store, local.instance(), local.ticker());
+            context.onStop(shared.start(context.timers(), api.devices(), stored.copyCache())::cancel);
+        }
     }
 
     /// Null unless other gateways can use the store.

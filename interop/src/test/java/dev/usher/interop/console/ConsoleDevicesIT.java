@@ -91,6 +91,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
         assertThat(form.row("router")).containsText("Has no address");
         assertThat(form.role(AriaRole.LINK, "1 silent")).hasAttribute("href", "/devices?state=silent");
         form.assertShows("Some senders may be missing");
+        assertThat(form.row("core-switch")).containsText("at edge-2");
         form.assertAccessibleAndFitsAPhone();
     }
 
@@ -121,6 +122,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
     private static JsonObject item(String name, String address, String state, int secondsAgo) {
         var account = JsonObject.of(
                         "listener", "syslog-udp", "cluster", "west", "director", "west-2", "usual_gap_ms", 30_000)
+                .put("gateway", "edge-2")
                 .put("messages", 12_345_678)
                 .put("bytes", 3_456_789_012L)
                 .put("last_seen_at", NOW.minusSeconds(secondsAgo).toString());

@@ -59,8 +59,7 @@ final class DescribeCommand extends NamedObjectsCommand {
             text.append(section("Settings", TextTable.format(settings)));
         }
         if (kind == ResourceKind.DEVICE) {
-            text.append(
-                    related("Traffic at this gateway", kind, reader, DeviceAccountPrinter.PATH + "?device=" + name));
+            text.append(related("Traffic", kind, reader, DeviceAccountPrinter.PATH + "?device=" + name));
         }
         if (kind == ResourceKind.TOKEN) {
             text.append(tokenSections(object));

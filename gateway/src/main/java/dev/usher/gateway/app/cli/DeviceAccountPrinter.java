@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Reads and formats what Devices have sent to the gateway that answers.
+/// Reads and formats what Devices have sent to the gateways.
 final class DeviceAccountPrinter {
 
     static final String PATH = "/device-accounts";
@@ -31,7 +31,7 @@ final class DeviceAccountPrinter {
         var account = item.getValue("account") instanceof JsonObject found ? found : JsonObject.of();
         var target = account.isEmpty() ? item : account;
         boolean dealtOut = account.getValue("cluster") != null && account.getValue("director") == null;
-        return new JsonObject()
+        var row = new JsonObject()
                 .put("NAME", item.getValue("name"))
                 .put("TYPE", item.getValue("type"))
                 .put("ADDRESS", item.getValue("address"))
@@ -57,12 +57,15 @@ final class DeviceAccountPrinter {
                 .put(
                         "FRAMING",
                         account.getBoolean("awaits_separator", false) ? "no_separator" : account.getValue("framing"));
+        return account.containsKey("gateway") ? row.put("GATEWAY", account.getValue("gateway")) : row;
     }
 
     /// The remarks that are printed below the list.
     static List<String> notes(JsonObject page) {
         var notes = new ArrayList<String>();
-        if (AdminApiClient.items(page).stream().anyMatch(item -> item.getValue("account") != null)) {
+        if (namesGateways(page)) {
+            notes.add("Traffic is that of the gateway in each row, since its start.");
+        } else if (AdminApiClient.items(page).stream().anyMatch(item -> item.getValue("account") != null)) {
             notes.add("Traffic is that of gateway " + page.getValue("gateway") + " since its start.");
         }
         AdminApiClient.items(page).stream()
@@ -76,6 +79,13 @@ final class DeviceAccountPrinter {
             notes.add("Some senders may be missing: a listener has had more than gateway.device_accounts allows.");
         }
         return notes;
+    }
+
+    /// Whether other gateways than the one that answers have accounts too.
+    private static boolean namesGateways(JsonObject page) {
+        return AdminApiClient.items(page).stream()
+                .anyMatch(item ->
+                        item.getValue("account") instanceof JsonObject account && account.containsKey("gateway"));
     }
 
     static String size(long bytes) {

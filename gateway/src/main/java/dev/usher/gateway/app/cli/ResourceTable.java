@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -23,7 +24,11 @@ final class ResourceTable {
         if (rows.isEmpty()) {
             return "";
         }
-        var header = rows.getFirst().fieldNames().toArray(String[]::new);
+        // A Device without an account lacks the column of its gateway.
+        var widest = kind == ResourceKind.DEVICE
+                ? Collections.max(rows, Comparator.comparingInt(JsonObject::size))
+                : rows.getFirst();
+        var header = widest.fieldNames().toArray(String[]::new);
         return TextTable.format(
                 Arrays.<@Nullable Object>asList((Object[]) header),
                 new JsonArray(rows),

@@ -1693,10 +1693,11 @@ paths:
   /device-accounts:
     get:
       operationId: listDeviceAccounts
-      summary: What each Device has sent to this gateway
+      summary: What each Device has sent
       description: |
         An item for each listener and source address, with the registered Device that has this `address`, if any; and one for each
-        registered Device that has sent nothing. Accounts are those of the gateway that answers, since its start. They need no store.
+        registered Device that has sent nothing. An account is that of the live gateway which hears the Device, or heard it last, since
+        that gateway's start. Without the store, only the gateway that answers counts.
       tags: [Devices]
       x-permissions: [DEVICE_READ]
       parameters:
@@ -3104,6 +3105,7 @@ components:
             messages_per_second: {type: number, description: In the last 5 to 10 s}
             bytes_per_second: {type: number}
             framing: {enum: [lf, octet_counted, unterminated, datagram, tls, relp, null], description: The one that was detected last}
+            gateway: {type: string, description: "The gateway that keeps it; absent while only the one that answers has accounts"}
             awaits_separator: {type: boolean, description: Whether bytes have waited 10 s for the end of their message}
             usual_gap_ms: {type: [integer, "null"], description: "Its second longest recent gap; null until it was seen in five different minutes"}
     Activity:
@@ -3151,7 +3153,7 @@ components:
           required: [gateway, silent, not_tracked, replaced]
           properties:
             items: {type: array, items: {$ref: "#/components/schemas/DeviceAccount"}}
-            gateway: {type: string, description: The gateway whose accounts these are}
+            gateway: {type: string, description: "The gateway that answers, to which `not_tracked` and `replaced` belong"}
             silent: {type: integer, description: How many of those that match the filters are silent}
             not_tracked: {type: integer, description: "Connections and sessions that got no account, because of `gateway.device_accounts`"}
             replaced: {type: integer, description: "Accounts that were given up for new ones, because of `gateway.device_accounts`"}

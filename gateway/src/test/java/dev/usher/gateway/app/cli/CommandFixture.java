@@ -17,6 +17,7 @@ import dev.usher.gateway.control.authentication.TestOperators;
 import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
+import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.config.process.LoginSessionSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.Permission;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,6 +62,9 @@ abstract class CommandFixture {
     FakeTicker commandTime = time;
     String url = "";
     volatile List<ListenerDevices> devices = List.of();
+
+    @Nullable
+    Store sharedStore;
 
     record Result(int code, String out, String err) {
 
@@ -105,7 +110,7 @@ abstract class CommandFixture {
                         vertx,
                         AdminServerBinding.plainHttp("127.0.0.1", 0),
                         null,
-                        TestApiDependencies.withDevices(dependencies, () -> devices))
+                        TestApiDependencies.withDevices(dependencies, () -> devices, sharedStore))
                 .await(1, TimeUnit.MINUTES);
         url = "http://127.0.0.1:" + server.port();
         environment.putAll(

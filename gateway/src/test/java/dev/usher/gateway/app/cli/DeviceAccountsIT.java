@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.api.SampleDeviceAccounts;
+import dev.usher.gateway.control.report.SharedDeviceAccounts;
+import dev.usher.gateway.control.store.GatewayInstance;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +19,28 @@ class DeviceAccountsIT extends CommandFixture {
     DeviceAccountsIT(@TempDir Path folder) {
         super(folder);
         devices = SampleDeviceAccounts.all();
+        sharedStore = estate.storeDependencies().store();
+    }
+
+    @Test
+    void aDeviceThatAnotherGatewayHearsIsActiveWhileThatGatewayLives() {
+        run("create device fw --type firewall --address 192.0.2.10").ok();
+        var store = estate.storeDependencies().store();
+        new SharedDeviceAccounts(store, GatewayInstance.parse("edge-2 b"), time)
+                .write(devices, List.of())
+                .join();
+        devices = List.of();
+        assertThat(run("get device fw").ok()).contains("not_seen");
+
+        store.writeInternalState(transaction -> {
+                    transaction.recordHeartbeat("edge-2 b", "");
+                    return true;
+                })
+                .join();
+        var result = run("get devices --search fw");
+
+        assertThat(result.ok()).contains("active", "1.5KiB", "GATEWAY", "edge-2");
+        assertThat(result.err()).contains("of the gateway in each row");
     }
 
     @Test
@@ -43,7 +67,7 @@ class DeviceAccountsIT extends CommandFixture {
                 """);
         assertThat(result.err()).contains("that of gateway edge-1", "gateway.device_accounts");
         assertThat(run("get device fw").ok()).hasLineCount(3).contains("1.5KiB");
-        assertThat(run("describe device fw").ok()).contains("Traffic at this gateway:", "1.5KiB");
+        assertThat(run("describe device fw").ok()).contains("Traffic:", "1.5KiB");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.explain.Explanation;
@@ -33,6 +34,13 @@ public final class TestApiDependencies {
 
     /// What [#of] has made, with these accounts of Devices.
     public static AdminApiDependencies withDevices(AdminApiDependencies base, Supplier<List<ListenerDevices>> devices) {
+        return withDevices(base, devices, null);
+    }
+
+    /// The same with a store that other gateways share.
+    public static AdminApiDependencies withDevices(
+            AdminApiDependencies base, Supplier<List<ListenerDevices>> devices, @Nullable Store sharedStore) {
+        var local = base.localGateway();
         return new AdminApiDependencies(
                 base.gatewayInfo(),
                 base.clusterStates(),
@@ -45,7 +53,13 @@ public final class TestApiDependencies {
                 base.declarations(),
                 () -> null,
                 base.rebalance(),
-                base.localGateway(),
+                new LocalGateway(
+                        local.instance(),
+                        sharedStore,
+                        local.report(),
+                        local.traffic(),
+                        local.overview(),
+                        local.ticker()),
                 base.incidents(),
                 devices,
                 base.explainer(),

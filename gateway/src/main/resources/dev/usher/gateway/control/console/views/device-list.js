@@ -1,4 +1,4 @@
-// The registered Devices and all other senders, each with what it has sent to this gateway.
+// The registered Devices and all other senders, each with what it has sent to the gateway that hears it.
 import { can, get, send } from '../api.js';
 import { ago, duration, number, size, time } from '../format.js';
 import { html, nothing } from '../lit.js';
@@ -27,7 +27,7 @@ const COLUMNS = [
   ['State', stateCell, 'grow'],
   ['Type', (row) => row.type ?? 'Not registered', 'muted widest-only'],
   ['Address', (row) => row.address ?? ABSENT, 'wraps widest-only'],
-  ['Listener', (row) => row.account?.listener ?? ABSENT, 'line labelled'],
+  ['Listener', listenerCell, 'line labelled'],
   ['Sends to', destination, 'line wraps'],
   ['Messages', ({ account }) => (account?.messages ? number(account.messages) : ABSENT), 'number line labelled'],
   ['Bytes', ({ account }) => (account ? size(account.bytes) : ABSENT), 'number wide-only'],
@@ -88,7 +88,10 @@ const silentLink = ({ silent }) =>
     ? html`, <a href=${urlWith({ state: 'silent', cursor: null })}>${number(silent)} silent</a>`
     : nothing;
 
-const origin = ({ gateway }) => html`<p class="hint source">Traffic is that of gateway ${gateway} since its start. Agents are among the <a href="/senders">top senders</a>.</p>`;
+function origin({ gateway, items }) {
+  const source = items.some(({ account }) => account?.gateway) ? 'the gateway in each row,' : `gateway ${gateway}`;
+  return html`<p class="hint source">Traffic is that of ${source} since its start. Agents are among the <a href="/senders">top senders</a>.</p>`;
+}
 
 const limitNotice = () =>
   notice(
@@ -103,6 +106,11 @@ function stateCell({ state, account, address }) {
       ? `Usual gap: ${duration(Math.max(1000, account.usual_gap_ms))}`
       : (account?.awaits_separator && 'Bytes wait for a separator') || (!account && !address && 'Has no address');
   return html`${status(SEVERITIES[state], STATES[state])} ${why ? html`<p class="why">${why}</p>` : nothing}`;
+}
+
+function listenerCell({ account }) {
+  if (!account) return ABSENT;
+  return account.gateway ? html`${account.listener} <p class="hint">at ${account.gateway}</p>` : account.listener;
 }
 
 function rate({ account }) {

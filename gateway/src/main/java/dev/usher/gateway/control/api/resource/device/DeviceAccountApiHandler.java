@@ -9,6 +9,8 @@ import dev.usher.gateway.control.api.operation.CursorPagination;
 import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.report.GatewayDeviceAccount;
+import dev.usher.gateway.control.report.SharedDeviceAccounts;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/// Lists what each source address has sent to this gateway, together with the registered Devices. *Thread-safe.*
+/// Lists what each source address has sent to the gateways, together with the registered Devices. *Thread-safe.*
 public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependencies dependencies) {
 
     private static final String STATE = "state";
@@ -60,7 +62,8 @@ public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependenci
         var sort = request.oneOf(ApiListFilter.SORT, FIGURES.keySet());
         var figure = sort == null ? null : FIGURES.get(sort);
         var listeners = dependencies.devices().get();
-        var items = DeviceListItem.join(view.copy().devices(), listeners).stream()
+        var accounts = GatewayDeviceAccount.merge(dependencies.gatewayInfo().name(), listeners, ofOtherGateways(view));
+        var items = DeviceListItem.join(view.copy().devices(), accounts).stream()
                 .filter(filter)
                 .toList();
         var counts = new Counts(
@@ -76,6 +79,17 @@ public record DeviceAccountApiHandler(InventoryReader reader, AdminApiDependenci
                         item -> figure == null ? item.sortKey() : item.sortKey(figure),
                         DeviceListItem::toResponse)
                 .with(counts);
+    }
+
+    /// If the store fails, the reader asks again with an aged view, so the response shows that it is incomplete.
+    private List<GatewayDeviceAccount> ofOtherGateways(InventoryReader.InventoryView view) {
+        var local = dependencies.localGateway();
+        var store = local.sharedStore();
+        return store == null || view.age() != null
+                ? List.of()
+                : InventoryReader.awaitStore(
+                                new SharedDeviceAccounts(store, local.instance(), local.ticker()).ofOthers())
+                        .toList();
     }
 
     private static Predicate<DeviceListItem> filter(ApiRequest request) {

@@ -1,13 +1,14 @@
 package dev.usher.gateway.control.api.resource.device;
 
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
+import dev.usher.gateway.control.report.GatewayDeviceAccount;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.status.DeviceStatus;
-import dev.usher.gateway.core.status.ListenerDevices;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// *Immutable.*
 ///
 /// @param device null for a source address that no Device has
-/// @param account null for a Device that has sent nothing to this gateway
-record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account) {
+/// @param account null for a Device that has sent nothing to any live gateway
+/// @param gateway the one that keeps the account; null without an account, or while no other gateway has any
+record DeviceListItem(
+        @Nullable DeviceRow device,
+        @Nullable DeviceStatus account,
+        @Nullable String gateway) {
 
     static final String ACTIVE = "active";
     static final String SILENT = "silent";
@@ -53,24 +58,23 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
             double messagesPerSecond,
             double bytesPerSecond,
             @Nullable DetectedFraming framing,
-            boolean awaitsSeparator) {}
+            boolean awaitsSeparator,
+            @OmittedIfNull @Nullable String gateway) {}
 
     /// An item for each account, and one for each Device without any.
-    static List<DeviceListItem> join(List<DeviceRow> devices, List<ListenerDevices> listeners) {
+    static List<DeviceListItem> join(List<DeviceRow> devices, List<GatewayDeviceAccount> accounts) {
         var byAddress = new HashMap<String, DeviceRow>();
         devices.stream().filter(row -> row.address() != null).forEach(row -> byAddress.put(row.address(), row));
         var items = new ArrayList<DeviceListItem>();
         var seen = new HashSet<String>();
-        for (var listener : listeners) {
-            for (var account : listener.devices()) {
-                var address = account.source().toString();
-                seen.add(address);
-                items.add(new DeviceListItem(byAddress.get(address), account));
-            }
+        for (var each : accounts) {
+            var address = each.account().source().toString();
+            seen.add(address);
+            items.add(new DeviceListItem(byAddress.get(address), each.account(), each.gateway()));
         }
         devices.stream()
                 .filter(row -> !seen.contains(row.address()))
-                .forEach(row -> items.add(new DeviceListItem(row, null)));
+                .forEach(row -> items.add(new DeviceListItem(row, null, null)));
         return items;
     }
 
@@ -125,14 +129,14 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
     Record toResponse() {
         var id = (device == null ? address() : name()) + (account == null ? "" : "/" + listener());
         var identity = device != null ? device : new Unregistered(null, null, address(), null, null);
-        return new Item(identity, id, state(), account == null ? null : toResponse(account));
+        return new Item(identity, id, state(), account == null ? null : toResponse(account, gateway));
     }
 
     static boolean isNamed(@Nullable Object clusterOrDirector, String name) {
         return clusterOrDirector != null && clusterOrDirector.toString().equals(name);
     }
 
-    private static Account toResponse(DeviceStatus account) {
+    private static Account toResponse(DeviceStatus account, @Nullable String gateway) {
         var usualGap = account.usualGap();
         return new Account(
                 account.listener(),
@@ -146,6 +150,7 @@ record DeviceListItem(@Nullable DeviceRow device, @Nullable DeviceStatus account
                 account.rate().messages(),
                 account.rate().bytes(),
                 account.framing(),
-                account.awaitsSeparator());
+                account.awaitsSeparator(),
+                gateway);
     }
 }
