@@ -23,17 +23,28 @@ final class SharedAddressDirector implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final BlockingQueue<HttpServerRequest> held = new LinkedBlockingQueue<>();
     private final SharedAddressLedger ledger;
+    private final Defect defect;
 
-    SharedAddressDirector(SharedAddressLedger ledger) {
+    /// None of them fails a health check.
+    enum Defect {
+        NONE,
+        ANSWERS_500,
+        NO_SYSLOG_PORT
+    }
+
+    SharedAddressDirector(SharedAddressLedger ledger, Defect defect) {
+        this.defect = defect;
         this.ledger = ledger;
         vertx.createHttpServer()
                 .requestHandler(this::onRequest)
                 .listen(HTTP_PORT)
                 .await();
-        vertx.createNetServer()
-                .connectHandler(this::onSyslog)
-                .listen(SYSLOG_PORT)
-                .await();
+        if (defect != Defect.NO_SYSLOG_PORT) {
+            vertx.createNetServer()
+                    .connectHandler(this::onSyslog)
+                    .listen(SYSLOG_PORT)
+                    .await();
+        }
         var udp = vertx.createDatagramSocket();
         udp.handler(packet -> {
             ledger.onArrival(number(packet.data()), packet.sender().hostAddress());
@@ -56,6 +67,10 @@ final class SharedAddressDirector implements AutoCloseable {
     }
 
     private void onEvent(HttpServerRequest request, Buffer body) {
+        if (defect == Defect.ANSWERS_500) {
+            request.response().setStatusCode(500).end();
+            return;
+        }
         boolean grpc = request.version() == HttpVersion.HTTP_2;
         ledger.onArrival(
                 number(grpc ? body.slice(GRPC_PREFIX_BYTES, body.length()) : body),

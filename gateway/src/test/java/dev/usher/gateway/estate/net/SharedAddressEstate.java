@@ -7,6 +7,7 @@ import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.testkit.ExternalProgram;
 import dev.usher.gateway.testkit.JavaProcess;
 import dev.usher.gateway.testkit.RawClient;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +33,10 @@ final class SharedAddressEstate implements AutoCloseable {
     static final String CLIENT = "client";
 
     static final String DIRECTOR = "director";
-    private static final List<String> MACHINES = List.of("one", "two");
+    static final List<String> MACHINES = List.of("one", "two");
     private static final Path SHIPPED = Path.of("..", "docker", "keepalived").toAbsolutePath();
 
-    final NamespaceNetwork network = NamespaceNetwork.open(List.of(CLIENT, DIRECTOR, "one", "two"));
+    final NamespaceNetwork network;
     final SharedAddressLedger ledger = new SharedAddressLedger();
     final SharedAddressDirector director;
 
@@ -43,14 +44,23 @@ final class SharedAddressEstate implements AutoCloseable {
     private final Map<String, JavaProcess> gateways = new HashMap<>();
     private final Map<String, ExternalProgram> keepaliveds = new HashMap<>();
 
-    SharedAddressEstate(Path folder) throws Exception {
+    /// @param moreNodes names of further machines
+    SharedAddressEstate(Path folder, String... moreNodes) throws Exception {
+        this.network =
+                NamespaceNetwork.open(Stream.concat(Stream.of(CLIENT, DIRECTOR, "one", "two"), Stream.of(moreNodes))
+                        .toList());
         this.folder = folder;
-        this.director = callIn(DIRECTOR, () -> new SharedAddressDirector(ledger));
+        this.director = callIn(DIRECTOR, () -> new SharedAddressDirector(ledger, SharedAddressDirector.Defect.NONE));
         run(CLIENT, "ip route add " + ADDRESS + " dev eth0");
         for (var machine : MACHINES) {
-            Files.writeString(folder.resolve(machine + ".yaml"), configuration(machine));
+            configure(machine, configuration(machine));
             keepaliveds.put(machine, startKeepalived(machine));
         }
+    }
+
+    /// Writes the file of a machine's gateway, in a folder of its own.
+    void configure(String machine, String yaml) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve(machine)).resolve("gateway.yaml"), yaml);
     }
 
     /// `ip netns exec` gives the command mounts of its own, so the machine's folders stay as they are.
@@ -117,10 +127,10 @@ final class SharedAddressEstate implements AutoCloseable {
         return JavaProcess.startWithPrefix(
                 network.commandPrefix(machine),
                 folder.resolve(machine + ".log"),
-                List.of("-Xmx128m"),
+                List.of("-Xmx192m"),
                 Usher.class,
                 "gateway",
-                folder.resolve(machine + ".yaml").toString());
+                folder.resolve(machine).resolve("gateway.yaml").toString());
     }
 
     static String other(String machine) {
@@ -140,7 +150,7 @@ final class SharedAddressEstate implements AutoCloseable {
                 .toList();
     }
 
-    private String state(String machine) {
+    String state(String machine) {
         var states = states(machine);
         return states.isEmpty() ? "" : states.getLast();
     }
@@ -151,6 +161,16 @@ final class SharedAddressEstate implements AutoCloseable {
 
     String run(String node, String script) {
         return SystemCommand.run("ip", "netns", "exec", network.node(node).namespace(), "sh", "-c", script);
+    }
+
+    /// Waits until the gateway of `machine` has served each client an event from number `first` on.
+    void awaitServedBy(String machine, int first) {
+        for (var client : SharedAddressLoad.CLIENTS) {
+            Eventually.holds(
+                    "gateway " + machine + " serves " + client,
+                    LIMIT,
+                    () -> ledger.firstCompletionMillis(client, first, address(machine)) > 0);
+        }
     }
 
     /// Opens a connection from the client's machine to the shared address.

@@ -5,7 +5,6 @@ import static dev.usher.gateway.estate.net.SharedAddressEstate.other;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.estate.SchedulingStalls;
 import dev.usher.gateway.estate.net.SharedAddressLedger.Protocol;
@@ -68,12 +67,12 @@ class SharedAddressIT {
     void startLoad() {
         master = estate.awaitPair();
         try (var warmUp = new SharedAddressLoad(estate, estate.address(other(master)))) {
-            awaitServedBy(other(master), estate.ledger.next());
+            estate.awaitServedBy(other(master), estate.ledger.next());
             warmUp.finish();
         }
         int first = estate.ledger.next();
         load = new SharedAddressLoad(estate, SharedAddressEstate.ADDRESS);
-        awaitServedBy(master, first);
+        estate.awaitServedBy(master, first);
         firstEvent = estate.ledger.next();
     }
 
@@ -103,7 +102,7 @@ class SharedAddressIT {
         assertThat(estate.run(master, "curl -s http://127.0.0.1:8480/readyz?verbose"))
                 .contains("[+] event_loops_running ok");
         estate.run(SharedAddressEstate.CLIENT, "ip neighbour flush all");
-        awaitServedBy(other(master), estate.ledger.next());
+        estate.awaitServedBy(other(master), estate.ledger.next());
         settle("SIGSTOP, then SIGCONT", outages);
     }
 
@@ -207,7 +206,7 @@ class SharedAddressIT {
         int first = estate.ledger.next();
         long start = Ticker.system().epochMillis();
         failure.run();
-        awaitServedBy(other(master), first);
+        estate.awaitServedBy(other(master), first);
         var outages = new EnumMap<Protocol, Long>(Protocol.class);
         for (var client : SharedAddressLoad.CLIENTS) {
             long end = estate.ledger.firstCompletionMillis(client, first, estate.address(other(master)));
@@ -217,15 +216,6 @@ class SharedAddressIT {
                     .isLessThan(limit.toMillis());
         }
         return outages;
-    }
-
-    private static void awaitServedBy(String machine, int first) {
-        for (var client : SharedAddressLoad.CLIENTS) {
-            Eventually.holds(
-                    "gateway " + machine + " serves " + client,
-                    LIMIT,
-                    () -> estate.ledger.firstCompletionMillis(client, first, estate.address(machine)) > 0);
-        }
     }
 
     /// Ends the load and prints the ledger. Clients that repeat must have lost nothing.
