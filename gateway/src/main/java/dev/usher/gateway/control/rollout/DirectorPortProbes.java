@@ -73,7 +73,9 @@ final class DirectorPortProbes {
     private Attempts start(DirectorSettings director) {
         var byService = new HashMap<ServiceName, CompletableFuture<ProbeResult>>();
         for (var service : director.services().entrySet()) {
-            var probe = new Probe(new ProbeTarget.Tcp(director.address(), service.getValue(), null), TIMEOUT, ticker);
+            var target = new ProbeTarget.Tcp(director.address(), service.getValue(), null);
+            // Sockets wait by the machine's clock.
+            var probe = new Probe(target, TIMEOUT, Ticker.system());
             byService.put(service.getKey(), CompletableFuture.supplyAsync(probe::run, ProbeThreads.SHARED));
         }
         return new Attempts(ticker.nanos(), byService);
