@@ -71,7 +71,7 @@ final class RolloutCoordinator {
     private @Nullable StoredClusterUpdate stored;
     private long storedChangeCount = -1;
     private StoredSoakReports reports = StoredSoakReports.NONE;
-    private OwnFindings findings = new OwnFindings(Map.of(), SoakReport.NONE);
+    private OwnFindings findings = new OwnFindings(Map.of(), SoakReport.NONE, 0);
     /// The last reading in which the lease was valid.
     private @Nullable StoredClusterUpdate coordinated;
 
@@ -94,9 +94,15 @@ final class RolloutCoordinator {
 
     private record Idle(ClusterSidecars cluster, StoredClusterUpdate stored, RolloutView view) {}
 
-    private record OwnFindings(Map<DirectorName, Map<ServiceName, Boolean>> ports, SoakReport report) {
+    /// @param storeBackMillis the time since an outage of the store or a step of its clock. No report counts as older,
+    ///     or the first gateway to return would judge alone.
+    private record OwnFindings(
+            Map<DirectorName, Map<ServiceName, Boolean>> ports, SoakReport report, long storeBackMillis) {
         ObservedCluster addTo(ObservedCluster observed, List<SoakReport.Received> others) {
-            return observed.withPorts(ports).withReports(report, others);
+            var aged = others.stream()
+                    .map(each -> each.withAge(Math.min(each.ageMillis(), storeBackMillis)))
+                    .toList();
+            return observed.withPorts(ports).withReports(report, aged);
         }
     }
 
@@ -164,7 +170,10 @@ final class RolloutCoordinator {
         var ports = portProbes.poll(
                 directors.stream().filter(each -> wanted.contains(each.name())).toList(),
                 active == null ? 0 : active.steps().size());
-        return new OwnFindings(ports, soakWatch.next(active, observed.withPorts(ports), ticker.nanos()));
+        return new OwnFindings(
+                ports,
+                soakWatch.next(active, observed.withPorts(ports), ticker.nanos()),
+                TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - storeAwayNanos));
     }
 
     /// Ends its holds and its status, as a reload may have kept the cluster and its Directors without their sidecars.

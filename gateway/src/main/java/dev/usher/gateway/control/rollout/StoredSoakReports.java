@@ -36,7 +36,7 @@ record StoredSoakReports(List<SoakReport.Received> others) {
     /// The same reports when they are `millis` older.
     List<SoakReport.Received> after(long millis) {
         return others.stream()
-                .map(each -> new SoakReport.Received(each.report(), each.live(), each.ageMillis() + millis))
+                .map(each -> each.withAge(each.ageMillis() + millis))
                 .toList();
     }
 }

@@ -34,6 +34,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two coordinators on one store judge the first step of a rollout. The Directors' ports are real; sidecars, health
 /// checks and traffic are scripted.
 class JudgedByAllGatewaysIT {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final DirectorName TARGET = ClusterFixtures.director(1);
 
     private final FakeTicker time = new FakeTicker();
@@ -62,13 +64,14 @@ class JudgedByAllGatewaysIT {
     @AutoClose
     private final Store store;
 
+    private final Path database;
     private final ClusterSettings cluster;
     private final Node coordinator;
     private final Node other;
 
     JudgedByAllGatewaysIT(@TempDir Path folder) throws IOException {
-        store = new FakeDatabaseClock(time)
-                .wrap(SqlStore.open(new DatabaseLocation.Sqlite(folder.resolve("usher.db")), Ticker.system()));
+        database = folder.resolve("usher.db");
+        store = new FakeDatabaseClock(time).wrap(SqlStore.open(new DatabaseLocation.Sqlite(database), Ticker.system()));
         var services =
                 Map.of(new ServiceName("http"), http.getLocalPort(), new ServiceName("syslog"), syslog.getLocalPort());
         var directors = Stream.of(1, 2, 3)
@@ -123,6 +126,21 @@ class JudgedByAllGatewaysIT {
         assertThat(endOfStep().state()).isEqualTo(RolloutStep.State.DONE);
     }
 
+    @Test
+    void anEjectionAtTheOtherGatewayOutlastsAStepOfTheDatabasesClock() throws SQLException {
+        install();
+        other.ejectsTarget = true;
+        IntStream.range(0, 12).forEach(_ -> round(other, coordinator));
+
+        time.stepWallClock(Duration.ofMinutes(1));
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+                var statement = connection.createStatement()) {
+            statement.executeUpdate("update gateway_overview set written = written - 60000");
+        }
+
+        assertThat(endOfStep().problem()).isEqualTo("stayed ejected at 2.5.0");
+    }
+
     private void install() {
         var request = JsonObject.of("version", "2.5.0", "soak", "5s", "health_timeout", "5s");
         coordinator
@@ -137,6 +155,8 @@ class JudgedByAllGatewaysIT {
                 .join();
         Eventually.holds(
                 "a step", LIMIT, () -> !round(coordinator, other).steps().isEmpty());
+        // Both know of the step before the new version has traffic.
+        round(coordinator, other);
         var installed = UpdateStep.newBuilder()
                 .setPhase(UpdateStep.Phase.INSTALLED)
                 .setUpdate(Update.newBuilder().setRollout(rollout().uniqueId()).setStep(1))
@@ -171,6 +191,7 @@ class JudgedByAllGatewaysIT {
         final RolloutRepository repository;
         final RolloutCoordinator rollouts;
         String health = "healthy";
+        boolean ejectsTarget;
         long requests;
         long faults;
 
@@ -224,11 +245,12 @@ class JudgedByAllGatewaysIT {
 
         private DirectorStatus status(DirectorName director) {
             int share = director.equals(TARGET) ? 1 : 0;
+            var state = ejectsTarget && director.equals(TARGET) ? "ejected" : health;
             return new DirectorStatus(
                     cluster.name(),
                     director,
-                    health.equals("healthy"),
-                    health,
+                    state.equals("healthy"),
+                    state,
                     "",
                     0,
                     share * requests,

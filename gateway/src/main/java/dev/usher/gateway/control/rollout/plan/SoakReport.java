@@ -8,7 +8,8 @@ import java.util.Map;
 ///
 /// @param step the id of the step; empty while none soaks
 /// @param traffic has an ejection only while another Director is healthy at this gateway
-/// @param failingMillis for how long in all it was unhealthy beside a healthy Director; 0 unless that is so now
+/// @param failingMillis for how long in all it was unhealthy beside a healthy Director, since this gateway last
+///     reached none; 0 unless that is so now
 /// @param ports for each service that was tried, whether it accepted a connection
 /// @param closedMillis for how long without a break it has passed its checks while a required port was closed
 public record SoakReport(
@@ -24,5 +25,9 @@ public record SoakReport(
     /// A report as a coordinator has it.
     ///
     /// @param live whether its process has a recent heartbeat
-    public record Received(SoakReport report, boolean live, long ageMillis) {}
+    public record Received(SoakReport report, boolean live, long ageMillis) {
+        public Received withAge(long millis) {
+            return new Received(report, live, millis);
+        }
+    }
 }
