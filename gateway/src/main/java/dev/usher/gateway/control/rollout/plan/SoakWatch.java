@@ -37,7 +37,11 @@ public final class SoakWatch {
         var step = active.openStep();
         if (step == null) {
             return active.state() == ClusterUpdateStatus.State.RUNNING
-                    ? List.copyOf(active.unfinishedDirectors(cluster))
+                    ? cluster.directors().stream()
+                            .filter(ObservedDirector::isAvailable)
+                            .map(ObservedDirector::name)
+                            .filter(active.unfinishedDirectors(cluster)::contains)
+                            .toList()
                     : List.of();
         }
         long leftMillis = step.sinceMillis() + active.options().soak().toMillis() - now;
@@ -55,7 +59,8 @@ public final class SoakWatch {
         }
         if (!active.stepId(step).equals(stepId)) {
             stepId = active.stepId(step);
-            disregarded = TrafficSinceReturn.NONE;
+            // A gateway that has missed the drain still has the counts of the old version.
+            disregarded = target.traffic();
             wasFailing = false;
             wasClosed = false;
             failingMillis = 0;
@@ -65,6 +70,7 @@ public final class SoakWatch {
             disregarded = TrafficSinceReturn.NONE;
         } else if (gates.disregardsTraffic(cluster)) {
             disregarded = target.traffic();
+            failingMillis = 0;
         }
         return step.state() == RolloutStep.State.SOAKING ? report(step, cluster, target, nanos) : SoakReport.NONE;
     }

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.rollout.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,34 @@ class SoakFindingsTest {
     }
 
     @Test
+    void repeatedLossesOfAllDirectorsDoNotAddUpToAFailure() {
+        for (int i = 0; i < 5; i++) {
+            cluster.machines.forEach(machine -> machine.reachable = false);
+            cluster.run(20);
+            cluster.director(2).reachable = true;
+            cluster.run(4);
+            cluster.director(1).reachable = true;
+            cluster.run(2);
+        }
+
+        assertThat(after(20).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void aGatewayThatHasMissedTheDrainLeavesOutTheTrafficOfTheOldVersion() {
+        var watch = new SoakWatch();
+        var old = new TrafficSinceReturn(1_000_000, 0, 2_000_000, 0, false);
+        var since = new TrafficSinceReturn(9, 9, 18, 0, false);
+        cluster.director(1).traffic = old;
+        watch.next(cluster.rollout(), cluster.observe(), 0);
+
+        cluster.director(1).traffic = old.plus(since);
+
+        assertThat(watch.next(cluster.rollout(), cluster.observe(), 1).traffic())
+                .isEqualTo(since);
+    }
+
+    @Test
     void aPortThatAnotherGatewayReachesIsOpen() {
         cluster.director(1).ports = SYSLOG_CLOSED;
         otherReports(TrafficSinceReturn.NONE, true, 0);
@@ -107,6 +136,15 @@ class SoakFindingsTest {
         cluster.run(100);
 
         assertThat(cluster.summary()).isEqualTo("waiting: no gateway can connect to http, syslog of d1");
+    }
+
+    @Test
+    void noPortIsTriedOfADirectorThatCannotBeNext() {
+        cluster.run(20);
+        cluster.director(3).enabled = false;
+
+        assertThat(SoakWatch.portsToTry(cluster.rollout(), cluster.observe(), cluster.now))
+                .containsExactly(new DirectorName("d2"));
     }
 
     private void otherReports(TrafficSinceReturn traffic, boolean live, long ageMillis) {
