@@ -45,14 +45,12 @@ final class SharedPart {
         return write;
     }
 
-    /// The rows of the other processes that have a recent heartbeat.
+    /// The rows of the other processes that have a recent heartbeat. No other is fetched, as each may have megabytes.
     CompletableFuture<List<GatewayReportRows.OverviewRow>> ofOthers() {
-        return store.read(transaction -> {
-            var live = transaction.activeGateways();
-            return transaction.gatewayReports().overviews(name, KEPT_TIME).stream()
-                    .filter(row -> !row.gateway().equals(self)
-                            && live.contains(row.gateway().toString()))
-                    .toList();
-        });
+        return store.read(transaction -> transaction.activeGateways().stream()
+                .map(GatewayInstance::parse)
+                .filter(gateway -> !gateway.equals(self))
+                .flatMap(gateway -> transaction.gatewayReports().overview(gateway, name).stream())
+                .toList());
     }
 }

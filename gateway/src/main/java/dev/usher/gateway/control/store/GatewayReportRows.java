@@ -27,6 +27,9 @@ public interface GatewayReportRows {
     /// One part of the overview of each process that wrote it in this time; of very many, the newest.
     List<OverviewRow> overviews(String part, Duration within);
 
+    /// One part of the overview of one process.
+    Optional<OverviewRow> overview(GatewayInstance gateway, String part);
+
     /// The part in which gateways report on the rollouts of a cluster.
     static String soakPart(ClusterName cluster) {
         return "soak " + cluster;

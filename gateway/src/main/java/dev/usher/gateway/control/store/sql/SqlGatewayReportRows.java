@@ -80,6 +80,15 @@ record SqlGatewayReportRows(SqlStatementRunner sql) implements GatewayReportRows
     }
 
     @Override
+    public Optional<OverviewRow> overview(GatewayInstance gateway, String part) {
+        return sql.findFirst(
+                "select " + now() + " - written as age, content from gateway_overview where part = ? and gateway = ?",
+                row -> new OverviewRow(gateway, row.number("age"), row.text("content")),
+                part,
+                gateway);
+    }
+
+    @Override
     public void putOverview(GatewayInstance gateway, String part, String content, Duration kept) {
         sql.update(
                 "insert into gateway_overview (part, gateway, content, written) values (?, ?, ?, " + now()

@@ -229,6 +229,7 @@ class QueryPlansIT {
         records.gatewayReports().report(GatewayInstance.parse("edge"));
         records.gatewayReports().trafficRowCounts(1, 2);
         records.gatewayReports().traffic(1);
+        records.gatewayReports().overview(GatewayInstance.parse("edge"), "devices");
         records.gatewayAddresses();
         records.closedConnections("t");
         records.tokenConnectionsAtOtherGateways("edge-1");
