@@ -6,6 +6,8 @@ import dev.usher.gateway.core.verdict.GatewayOverview;
 import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.SenderRate;
 import dev.usher.gateway.core.verdict.SenderTrouble;
+import dev.usher.gateway.core.verdict.TrafficUnit;
+import dev.usher.gateway.core.verdict.Trouble;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,10 +118,10 @@ final class ListenerEpisodes {
 
     private Incident addFallback(ListenerFigures listener, Finding finding) {
         var episode = episode(finding.subject().clusters(), Incident.Kind.FALLBACK);
-        addShared(
-                episode,
-                listener,
-                Math.round(listener.steps().getLast().flow().delivered().count()));
+        long delivered =
+                Math.round(listener.steps().getLast().flow().delivered().count());
+        episode.add(period(listener, 0), delivered);
+        episode.senders.addShares(shares, delivered);
         if (!episode.hasCause()) {
             episode.explain(finding);
         }
@@ -129,7 +131,9 @@ final class ListenerEpisodes {
     /// Keeps the first cause that names a Director or its answer, as every episode ends with a replay.
     private Incident addSpooled(ListenerFigures listener, long spooled) {
         var episode = episode(Incident.Kind.SPOOLING, Incident.Kind.SPOOLING);
-        addShared(episode, listener, spooled);
+        episode.add(period(listener, 0), spooled);
+        var refused = sharesOfRefused(listener);
+        episode.senders.addShares(refused.isEmpty() ? shares : refused, spooled);
         findings(Finding.State.SPOOLING)
                 .filter(each -> each.needsAttention()
                         && listener.name().equals(each.subject().listener()))
@@ -139,9 +143,20 @@ final class ListenerEpisodes {
         return episode.toIncident(listener, listener.unit(), "spooled %s");
     }
 
-    private void addShared(Episode episode, ListenerFigures listener, long count) {
-        episode.add(period(listener, 0), count);
-        episode.senders.addShares(shares, count);
+    /// While others are delivered, the backlog is that of the Devices whose own exports were refused.
+    private static Map<String, Double> sharesOfRefused(ListenerFigures listener) {
+        var refused = new HashMap<String, Double>();
+        if (listener.presentFlow().delivered().count() > 0) {
+            var exports = listener.steps().stream()
+                    .flatMap(each -> each.troubles().entrySet().stream())
+                    .filter(each -> each.getKey().unit() == TrafficUnit.REQUESTS)
+                    .map(Map.Entry::getValue)
+                    .toList();
+            double all = exports.stream().mapToDouble(Trouble.Occurrences::all).sum();
+            exports.forEach(each -> each.senders()
+                    .forEach((address, count) -> refused.merge(address.toString(), count / all, Double::sum)));
+        }
+        return refused;
     }
 
     private Stream<Finding> findings(Finding.State state) {

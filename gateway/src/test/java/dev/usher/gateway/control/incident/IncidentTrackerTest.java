@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.SpoolBacklog;
 import dev.usher.gateway.core.verdict.ClusterFigures;
 import dev.usher.gateway.core.verdict.Finding;
@@ -55,6 +56,22 @@ class IncidentTrackerTest {
                 .singleElement()
                 .extracting(Incident::kind, Incident::director, Incident::quote)
                 .containsExactly(Incident.Kind.SPOOLING, "a", "no such path");
+    }
+
+    @Test
+    void theBacklogOfAThrottledDeviceIsNotChargedToBusierOnes() {
+        process.overview.top = List.of(sender("10.0.0.1", 20));
+        var device = IpAddress.v4(0x0a00_0002);
+        var answers = new Trouble.Occurrences(1, 1, device, new DirectorName("a"), Map.of(device, 1L), null);
+        process.steps(
+                1, each -> each.fails(new Trouble(false, "status_429", TrafficUnit.REQUESTS, null), answers, 0, 1));
+        process.steps(3, each -> each.spools(SpoolBacklog.State.HOLDING, 2000, 10));
+
+        assertThat(process.incidents())
+                .filteredOn(each -> each.kind() == Incident.Kind.SPOOLING)
+                .flatMap(Incident::senders)
+                .map(Incident.Sender::address)
+                .containsExactly("10.0.0.2");
     }
 
     @Test
