@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.sun.net.httpserver.HttpServer;
 import dev.usher.foundation.time.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Instant;
@@ -32,6 +34,42 @@ class ConsoleDevicesIT extends BrowserTestCase {
             """;
 
     private static final Instant NOW = Instant.parse("2030-01-01T12:00:00Z");
+
+    @Test
+    @Tag("soak")
+    void aRefusedLineShowsWithItsDeviceAndTheDirectorsWords() throws IOException {
+        var director = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        director.createContext("/", exchange -> {
+            try (exchange) {
+                if (new String(exchange.getRequestBody().readAllBytes(), UTF_8).contains("../../")) {
+                    exchange.sendResponseHeaders(403, 0);
+                    exchange.getResponseBody().write("blocked by rule 7".getBytes(UTF_8));
+                } else {
+                    exchange.sendResponseHeaders(204, -1);
+                }
+            }
+        });
+        director.start();
+        int port = FreePorts.reserveConsecutive(1);
+        var listener = "{name: syslog, protocol: syslog, director_protocol: otlp_http, spool: {}, address: '127.0.0.1:"
+                + port + "', target: {cluster: logs, service: http}}";
+        try (var gateway = new ConsoleGateway(listener)) {
+            gateway.declare("clusters: [{name: logs, directors: ['http://127.0.0.1:%d']}]"
+                    .formatted(director.getAddress().getPort()));
+            try (var device = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                device.getOutputStream().write("<13>one\n<13>GET /../../\n<13>two\n".getBytes(UTF_8));
+            }
+            var form = new FormPage(open(login(gateway, ConsoleUser.ADMIN), "/"));
+
+            form.assertShows("The Device is 127.0.0.1");
+            form.assertShows("blocked by rule 7");
+            form.page().navigate("/gateways/edge-1");
+            form.assertShows("Set aside at syslog: 1 message.");
+            form.page().close();
+        } finally {
+            director.stop(0);
+        }
+    }
 
     @Test
     void aSenderAppearsWithItsTrafficAndGetsAName() throws IOException {
