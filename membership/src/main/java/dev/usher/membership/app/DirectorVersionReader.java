@@ -1,6 +1,7 @@
 package dev.usher.membership.app;
 
 import dev.usher.membership.config.DirectorVersionSettings;
+import dev.usher.membership.config.ProgramLocator;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Determines the Director's version: a configured text, or the first line (64 characters at most) that a
 /// command prints. A command that fails, prints nothing or runs too long leaves the version unknown, which
 /// blocks nothing else. *Immutable.*
-record DirectorVersionReader(DirectorVersionSettings source, Duration timeout) {
+record DirectorVersionReader(DirectorVersionSettings source, ProgramLocator programs, Duration timeout) {
 
     private static final Logger LOG = System.getLogger(DirectorVersionReader.class.getName());
     private static final int VERSION_LENGTH_MAX = 64;
@@ -30,7 +31,7 @@ record DirectorVersionReader(DirectorVersionSettings source, Duration timeout) {
 
     private String runCommand() {
         try {
-            var process = new ProcessBuilder(source.command())
+            var process = new ProcessBuilder(programs.locate(source.command()))
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -7,6 +7,7 @@ import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.log.ProcessOutput;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.membership.channel.GrpcControlChannelClient;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarSettings;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -76,7 +77,7 @@ public final class SidecarMain {
                 HAZELCAST_LOGGER.setLevel(java.util.logging.Level.WARNING);
                 HAZELCAST_CONNECTION_LOGGER.setLevel(java.util.logging.Level.SEVERE);
             }
-            return runSidecar(settings, director, errorOutput);
+            return runSidecar(settings, ProgramLocator.beside(file), director, errorOutput);
         } catch (ConfigException e) {
             errorOutput.println(e.getMessage());
             return EXIT_CONFIGURATION;
@@ -87,9 +88,10 @@ public final class SidecarMain {
         }
     }
 
-    private static int runSidecar(SidecarSettings settings, String director, PrintStream errorOutput) {
+    private static int runSidecar(
+            SidecarSettings settings, ProgramLocator programs, String director, PrintStream errorOutput) {
         try (var folder = SidecarDataFolder.open(settings.dataDir(), director)) {
-            var sidecar = new SidecarRuntime(settings, director, GrpcControlChannelClient::open, folder);
+            var sidecar = new SidecarRuntime(settings, programs, director, GrpcControlChannelClient::open, folder);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(sidecar, settings), "shutdown"));
             sidecar.start();
             FatalErrors.started();

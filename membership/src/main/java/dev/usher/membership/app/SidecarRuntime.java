@@ -5,6 +5,7 @@ import dev.usher.membership.channel.ControlChannelClient;
 import dev.usher.membership.channel.ControlChannelClientSettings;
 import dev.usher.membership.config.ClusterSettingsFromGateway;
 import dev.usher.membership.config.ProbeSettings;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.config.SidecarSettings;
@@ -65,6 +66,7 @@ final class SidecarRuntime {
     /// @throws IOException if the state cannot be read or written; its message is for the operator
     SidecarRuntime(
             SidecarSettings settings,
+            ProgramLocator programs,
             String director,
             ControlChannelClient.Opener channelOpener,
             SidecarDataFolder folder)
@@ -83,10 +85,11 @@ final class SidecarRuntime {
                 new SidecarStateMachine.Settings(director, clusterFromFile, settings.drainTimeout(), update != null),
                 initialState);
         this.sinceEpochMillis = ticker.epochMillis();
-        var versionReader =
-                new DirectorVersionReader(settings.directorVersionSource().forDirector(director), VERSION_TIMEOUT);
-        this.updater =
-                update == null ? null : new DirectorUpdater(update, director, folder.path(), versionReader::read);
+        var versionReader = new DirectorVersionReader(
+                settings.directorVersionSource().forDirector(director), programs, VERSION_TIMEOUT);
+        this.updater = update == null
+                ? null
+                : new DirectorUpdater(update, programs, director, folder.path(), versionReader::read);
         this.directorMonitor = new LocalDirectorMonitor(
                 loop, director, updater == null ? versionReader::read : updater::version, this::handle);
         this.membership =

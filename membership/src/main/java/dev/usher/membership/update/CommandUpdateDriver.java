@@ -4,6 +4,7 @@ import dev.usher.foundation.address.VersionSyntax;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
 import dev.usher.foundation.files.DurableFile;
 import dev.usher.membership.config.ArgumentPlaceholders;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.UpdateDriverSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
 /// only state is the PID file, which [#install] alone uses.*
 record CommandUpdateDriver(
         UpdateDriverSettings.Command settings,
+        ProgramLocator programs,
         String director,
         DurableFile pidFile,
         ProcessOutputFile output,
@@ -60,8 +62,8 @@ record CommandUpdateDriver(
 
     /// Returns the program's exit code.
     private int run(Installation installation, BooleanSupplier cancelled) throws IOException, InterruptedException {
-        var process =
-                DetachedProcess.start(new ProcessBuilder(arguments(installation)), installation.to(), pidFile, output);
+        var process = DetachedProcess.start(
+                new ProcessBuilder(programs.locate(arguments(installation))), installation.to(), pidFile, output);
         awaitEnd(process, cancelled);
         return Objects.requireNonNull(process.child()).exitValue();
     }

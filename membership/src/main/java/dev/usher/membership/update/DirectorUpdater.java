@@ -7,6 +7,7 @@ import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.UpdateDriverSettings;
 import dev.usher.membership.protocol.proto.UpdateStep;
 import dev.usher.membership.protocol.proto.UpdateStep.Phase;
@@ -50,14 +51,19 @@ public final class DirectorUpdater implements AutoCloseable {
 
     /// @param folder for the PID file and the output
     /// @param versionLine runs `version_of_director.command`
-    public DirectorUpdater(UpdateDriverSettings settings, String director, Path folder, Supplier<String> versionLine)
+    public DirectorUpdater(
+            UpdateDriverSettings settings,
+            ProgramLocator programs,
+            String director,
+            Path folder,
+            Supplier<String> versionLine)
             throws IOException {
         var name = settings instanceof UpdateDriverSettings.Command ? "driver" : "director";
         var pidFile = new DurableFile(folder.resolve(name + ".pid"));
         output = new ProcessOutputFile(folder.resolve(name + ".log"));
         driver = switch (settings) {
             case UpdateDriverSettings.Command command ->
-                new CommandUpdateDriver(command, director, pidFile, output, versionLine);
+                new CommandUpdateDriver(command, programs, director, pidFile, output, versionLine);
             case UpdateDriverSettings.ReleaseDirectory releases ->
                 new ReleaseDirectoryUpdateDriver(releases, director, pidFile, output);
         };

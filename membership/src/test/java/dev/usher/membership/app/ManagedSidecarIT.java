@@ -9,6 +9,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.DirectorVersionSettings;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Configure;
@@ -205,7 +206,12 @@ class ManagedSidecarIT {
                 folder,
                 Duration.ZERO,
                 null);
-        var sidecar = new SidecarRuntime(settings, name, gateway, SidecarDataFolder.open(folder, name));
+        var sidecar = new SidecarRuntime(
+                settings,
+                ProgramLocator.beside(folder.resolve("sidecar.yaml")),
+                name,
+                gateway,
+                SidecarDataFolder.open(folder, name));
         sidecars.add(sidecar);
         sidecar.start();
         gateway.enrolAndConnect();

@@ -3,6 +3,7 @@ package dev.usher.membership.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.membership.channel.GrpcControlChannelClient;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarSettings;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -31,7 +32,12 @@ public final class ManySidecarsProcess {
             if (words[0].equals("start")) {
                 var settings = SidecarSettings.read(Path.of(words[2])).value();
                 var folder = SidecarDataFolder.open(settings.dataDir(), director);
-                var sidecar = new SidecarRuntime(settings, director, GrpcControlChannelClient::open, folder);
+                var sidecar = new SidecarRuntime(
+                        settings,
+                        ProgramLocator.beside(Path.of(words[2])),
+                        director,
+                        GrpcControlChannelClient::open,
+                        folder);
                 sidecars.put(director, sidecar);
                 sidecar.start();
             }

@@ -7,6 +7,7 @@ import dev.usher.membership.channel.ControlChannelClientSettings;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.channel.SidecarIdentity;
 import dev.usher.membership.config.DirectorVersionSettings;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.MeshPem;
 import dev.usher.membership.protocol.proto.Ack;
@@ -67,7 +68,12 @@ final class SidecarOverPipes implements ControlChannelClient.Opener, ControlChan
                 null,
                 null);
         var sidecar = new SidecarOverPipes(out, new SidecarIdentity(ESTATE, keys.chain(), keys.key()));
-        var runtime = new SidecarRuntime(settings, director, sidecar, SidecarDataFolder.open(folder, director));
+        var runtime = new SidecarRuntime(
+                settings,
+                ProgramLocator.beside(folder.resolve("sidecar.yaml")),
+                director,
+                sidecar,
+                SidecarDataFolder.open(folder, director));
         runtime.start();
         for (var directive = Directive.parseDelimitedFrom(System.in);
                 directive != null;

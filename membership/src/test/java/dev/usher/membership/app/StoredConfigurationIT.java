@@ -7,6 +7,7 @@ import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.channel.ControlChannelClientSettings.GatewayAddress;
 import dev.usher.membership.config.DirectorVersionSettings;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarSettings;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
@@ -67,7 +68,8 @@ class StoredConfigurationIT {
                 folder,
                 Duration.ZERO,
                 null);
-        sidecar = new SidecarRuntime(settings, DIRECTOR, gateway, data);
+        sidecar = new SidecarRuntime(
+                settings, ProgramLocator.beside(folder.resolve("sidecar.yaml")), DIRECTOR, gateway, data);
         sidecar.start();
         Eventually.holds("it has started", TIMEOUT, () -> gateway.hello().hasStatus());
     }

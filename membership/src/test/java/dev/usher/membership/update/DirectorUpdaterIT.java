@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.files.DurableFile;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.time.Eventually;
+import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.UpdateDriverSettings;
 import dev.usher.membership.protocol.proto.Update;
 import dev.usher.membership.protocol.proto.UpdateStep;
@@ -197,6 +198,24 @@ class DirectorUpdaterIT {
         assertThat(driver.directorEnded()).as("restart: never").isTrue();
     }
 
+    @Test
+    void relativeProgramsAreFoundBesideTheFileAndKeepTheWorkingFolder() throws IOException {
+        Files.createSymbolicLink(folder.resolve("install-2.5.0"), Path.of("/bin/sh"));
+        Files.createSymbolicLink(folder.resolve("undo-d1"), Path.of("/bin/sh"));
+        var script = "pwd -P >\"$0/folder\"; echo $1 >\"$0/version\"";
+        start(new UpdateDriverSettings.Command(
+                List.of("./install-{version}", "-c", script, folder.toString(), "{version}"),
+                List.of("undo-{director}", "-c", script, folder.toString(), "{previous_version}"),
+                LIMIT));
+
+        run(Phase.INSTALLING).join();
+        assertThat(read("version")).isEqualTo("2.5.0\n");
+
+        run(Phase.ROLLING_BACK).join();
+        assertThat(read("version")).isEqualTo("2.4.0\n");
+        assertThat(read("folder")).isEqualTo(Path.of("").toRealPath() + "\n");
+    }
+
     private UpdateDriverSettings.ReleaseDirectory startReleases(UpdateDriverSettings.Restart restart)
             throws IOException {
         for (var version : List.of("2.4.0", "2.5.0")) {
@@ -221,7 +240,11 @@ class DirectorUpdaterIT {
 
     private void start(UpdateDriverSettings settings) throws IOException {
         updaters.add(new DirectorUpdater(
-                settings, "d1", folder, () -> read("version").strip()));
+                settings,
+                ProgramLocator.beside(folder.resolve("sidecar.yaml")),
+                "d1",
+                folder,
+                () -> read("version").strip()));
         updaters.getLast().start();
     }
 
