@@ -12,6 +12,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,10 @@ public final class SidecarFinder {
     private static final Duration SLOW_SEARCH = Duration.ofSeconds(2);
 
     private static final int SLOW_SEARCHES_MAX = 3;
+
+    /// With TLS each question costs both sides a handshake. If all sidecars of a large cluster ask all others at once,
+    /// few handshakes end in time, and heartbeats wait behind them.
+    private static final int OPEN_QUESTIONS_MAX = 4;
 
     private final String cluster;
     private final Map<String, Peer> peers;
@@ -87,12 +93,12 @@ public final class SidecarFinder {
     public Set<Set<RunningSidecar>> findParts(Predicate<String> isAsked) {
         var asked = peers.values().stream()
                 .filter(peer -> isAsked.test(peer.address.name()))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        // Sidecars that hang must not hide the same others from each search.
+        Collections.shuffle(asked);
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            var answers = new ExecutorCompletionService<List<RunningSidecar>>(threads);
-            asked.forEach(peer -> answers.submit(() -> ask(peer)));
-            return collect(answers, asked.size());
+            return askInTurn(asked, new ExecutorCompletionService<>(threads));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Set.of();
@@ -104,15 +110,23 @@ public final class SidecarFinder {
         }
     }
 
-    private Set<Set<RunningSidecar>> collect(CompletionService<List<RunningSidecar>> answers, int count)
+    /// Leaves out those whose part is known from an earlier answer.
+    private Set<Set<RunningSidecar>> askInTurn(List<Peer> waiting, CompletionService<List<RunningSidecar>> answers)
             throws InterruptedException, ExecutionException {
         var found = new HashSet<Set<RunningSidecar>>();
         long deadline = ticker.nanos() + SEARCH_MAX.toNanos();
-        for (int answered = 0; answered < count; answered++) {
+        int open = 0;
+        while (open > 0 || !waiting.isEmpty()) {
+            for (; open < OPEN_QUESTIONS_MAX && !waiting.isEmpty(); open++) {
+                var peer = waiting.removeLast();
+                answers.submit(() -> ask(peer));
+            }
             var answer = answers.poll(deadline - ticker.nanos(), TimeUnit.NANOSECONDS);
             if (answer == null) {
                 break;
             }
+            open--;
+            answer.get().forEach(sidecar -> waiting.remove(peers.get(sidecar.director())));
             if (!answer.get().isEmpty() && found.add(Set.copyOf(answer.get()))) {
                 long now = ticker.nanos();
                 deadline = now + Math.min(deadline - now, LATER_ANSWERS_MAX.toNanos());

@@ -146,7 +146,8 @@ public final class HazelcastMember {
         if (protocol == RosterProtocol.V2) {
             logProtocol();
         }
-        Timers.on(timer).every(SEARCH_INTERVAL, () -> search(listener));
+        var interval = SEARCH_INTERVAL.multipliedBy(HazelcastMemberConfig.timeFactor(cluster));
+        Timers.on(timer).every(interval, () -> search(listener));
     }
 
     /// Asks the sidecars that are no members.

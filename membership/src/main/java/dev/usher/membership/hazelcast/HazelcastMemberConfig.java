@@ -30,9 +30,8 @@ final class HazelcastMemberConfig {
             // No telemetry to Hazelcast, and no listening on other addresses.
             Map.entry("hazelcast.phone.home.enabled", "false"),
             Map.entry("hazelcast.socket.bind.any", "false"),
-            // A member counts as dead at once when its connection closes, and after 3 s of silence.
+            // Also in large clusters, as sidecars of earlier releases drop a member after 3 s of silence.
             Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
-            Map.entry("hazelcast.max.no.heartbeat.seconds", "3"),
             Map.entry("hazelcast.client.max.no.heartbeat.seconds", "10"),
             // With asynchronous joins the master takes every join for a claim to be the master: a member
             // that falls silent meanwhile is suspected but never removed, and joining members wait for it
@@ -41,9 +40,8 @@ final class HazelcastMemberConfig {
             // A master that collects joins never forgets a newcomer that gave up meanwhile, and from then on
             // searches for no cluster to merge with (5.7.0, ClusterJoinManager.isJoinInProgress).
             Map.entry("hazelcast.wait.seconds.before.join", "0"),
-            // A member starts without waiting for others; split clusters merge within seconds.
-            Map.entry("hazelcast.max.join.seconds", "20"),
-            Map.entry("hazelcast.max.join.merge.target.seconds", "10"),
+            // Split clusters merge within seconds.
+
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "5"),
             // Configured members are searched for anyway; every other remembered address delays a merge.
@@ -66,6 +64,15 @@ final class HazelcastMemberConfig {
             Map.entry("hazelcast.logging.type", "jdk"),
             Map.entry("hazelcast.logging.details.enabled", "false"));
 
+    /// In seconds, to be multiplied by [#timeFactor].
+    private static final Map<String, Integer> TIMEOUTS = Map.of(
+            // A member counts as dead after this silence, and at once when its connection closes.
+            "hazelcast.max.no.heartbeat.seconds", 3,
+            "hazelcast.max.join.seconds", 20,
+            "hazelcast.max.join.merge.target.seconds", 10);
+
+    private static final int DIRECTORS_FOR_EACH_FACTOR = 5;
+
     /// Heap per connection and direction; larger messages are sent in parts. Hazelcast's default is 128.
     private static final int BUFFER_KIB = 32;
 
@@ -82,6 +89,7 @@ final class HazelcastMemberConfig {
                 .setInstanceName(self.name())
                 .setProperty("hazelcast.local.localAddress", address.getHostAddress());
         PROPERTIES.forEach(config::setProperty);
+        TIMEOUTS.forEach((name, seconds) -> config.setProperty(name, Integer.toString(seconds * timeFactor(cluster))));
         config.getMemberAttributeConfig()
                 .setAttribute(RosterConstants.ATTRIBUTE_ROLE, RosterConstants.ROLE_DIRECTOR)
                 .setAttribute(RosterConstants.ATTRIBUTE_DIRECTOR, self.name())
@@ -93,6 +101,15 @@ final class HazelcastMemberConfig {
         config.getSerializationConfig().setJavaSerializationFilterConfig(deserialisationFilter());
         config.addMapConfig(rosterMap(cluster.directors().size()));
         return config;
+    }
+
+    /// How many times as long as in a small cluster a member waits for the others, and between its searches for them.
+    ///
+    /// Each member works for every other one that starts, and handles heartbeats under the same lock as joins. With
+    /// fixed times, busy members of a large cluster drop each other, and the searches and merges that follow keep
+    /// them busy.
+    static int timeFactor(SidecarClusterSettings cluster) {
+        return Math.ceilDiv(cluster.directors().size(), DIRECTORS_FOR_EACH_FACTOR);
     }
 
     private static void configureNetwork(

@@ -22,6 +22,7 @@ import dev.usher.membership.protocol.RosterProtocol;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HazelcastMemberConfigTest {
 
@@ -62,6 +65,16 @@ class HazelcastMemberConfigTest {
                 .containsExactly("10.0.0.11:8081", "d2.example:8081", "[fd00::13]:9081");
         assertThat(config.getProperty("hazelcast.local.localAddress")).isEqualTo("10.0.0.11");
         assertThat(config.getProperty("hazelcast.socket.bind.any")).isEqualTo("false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3", "5, 3", "7, 6", "15, 9"})
+    void membersOfALargerClusterMayBeSilentForLonger(int size, String seconds) {
+        var sized = new SidecarClusterSettings("eu-west", 1, cluster.security(), Collections.nCopies(size, self));
+
+        var config = HazelcastMemberConfig.build(sized, self, InetAddress.ofLiteral("10.0.0.11"), RosterProtocol.V3);
+
+        assertThat(config.getProperty("hazelcast.max.no.heartbeat.seconds")).isEqualTo(seconds);
     }
 
     @Test

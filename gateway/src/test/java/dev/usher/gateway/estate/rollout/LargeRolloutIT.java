@@ -18,27 +18,11 @@ class LargeRolloutIT {
         try (var estate = new RolloutEstate(folder)) {
             estate.startTwoGatewaysOnPostgresql("west");
             estate.addCluster("west", 15, Driver.RELEASE_DIR);
-            joinOneAtATime(estate.machines("west"));
             try (var rollout = new RolloutScenario(estate, "west")) {
                 rollout.start();
 
                 rollout.complete();
             }
-        }
-    }
-
-    /// Fifteen members that start at once on two shared cores miss each other's heartbeats, and keep splitting.
-    private static void joinOneAtATime(List<DirectorMachine> machines) {
-        machines.forEach(DirectorMachine::killSidecar);
-        int started = 0;
-        for (var machine : machines) {
-            machine.startSidecar();
-            started++;
-            var present = "cluster: " + started + " of " + machines.size() + " present";
-            RolloutEstate.await(
-                    machine.name() + " has joined",
-                    () -> String.join("\n", machine.sidecarLog()),
-                    log -> log.contains(present));
         }
     }
 
