@@ -166,6 +166,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                     new ControlChannelDependencies(
                             name,
                             signer,
+                            Objects.requireNonNull(storeComponents).copyCache(),
                             clusterStates,
                             servedClusters,
                             drainTargets,

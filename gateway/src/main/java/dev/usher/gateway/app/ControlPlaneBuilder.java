@@ -30,6 +30,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,8 @@ final class ControlPlaneBuilder {
     Components build(DataPlaneBuilder.Components data, Runnable onStoreCopy, BooleanSupplier inTakeover) {
         var timers = context.timers();
         var dataPlane = data.dataPlane();
-        var rosterWatchers = new RosterWatcherRegistry(channel::transportSecurity, ticker, clusterStates::updateRoster);
+        var rosterWatchers = new RosterWatcherRegistry(
+                channel::transportSecurity, this::enrolledKeys, ticker, clusterStates::updateRoster);
         context.onStop(rosterWatchers::close);
         var heartbeat = stored == null
                 ? null
@@ -134,6 +136,12 @@ final class ControlPlaneBuilder {
         channel.registerCertificates(data.certificates());
         return new Components(
                 clusterStates, holds, channel, rosterWatchers, reconciler, discovery, jwtChecker, heartbeat, storeApi);
+    }
+
+    private EnrolledKeys enrolledKeys() {
+        return stored == null
+                ? EnrolledKeys.UNKNOWN
+                : new EnrolledKeys(stored.copyCache().enrolledKeys());
     }
 
     private List<DirectorStatus> statusesOf(ClusterName pool, DataPlaneBuilder.Components data) {

@@ -133,7 +133,12 @@ record PackageRules(String root) {
                             "foundation.time")),
             Map.entry(
                     "gateway.control.certificate",
-                    List.of("gateway.core", "gateway.control.store", "membership.mesh", "foundation.time")),
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.store",
+                            "membership.mesh",
+                            "membership.protocol",
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.channel",
                     List.of(

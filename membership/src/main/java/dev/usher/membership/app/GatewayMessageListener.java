@@ -24,6 +24,7 @@ final class GatewayMessageListener implements ControlChannelClientListener {
 
     private final SidecarTaskExecutor loop;
     private final Ticker ticker;
+    private final EnrolledKeyTracker keys;
     private final Function<Directive, @Nullable String> findProblem;
     private final Consumer<SidecarEvent> events;
     private final AtomicInteger pendingDirectives = new AtomicInteger();
@@ -34,10 +35,12 @@ final class GatewayMessageListener implements ControlChannelClientListener {
     GatewayMessageListener(
             SidecarTaskExecutor loop,
             Ticker ticker,
+            EnrolledKeyTracker keys,
             Function<Directive, @Nullable String> findProblem,
             Consumer<SidecarEvent> events) {
         this.loop = loop;
         this.ticker = ticker;
+        this.keys = keys;
         this.findProblem = findProblem;
         this.events = events;
     }
@@ -50,13 +53,20 @@ final class GatewayMessageListener implements ControlChannelClientListener {
     @Override
     public void onConnected(String gateway, Welcome welcome) {
         LOG.log(Level.INFO, "gateway {0} at {1}: connected", welcome.getGateway(), gateway);
+        loop.post(() -> keys.onConnected(gateway));
         post(new SidecarEvent.GatewayConnected(gateway, welcome.getGateway()));
     }
 
     @Override
     public void onDisconnected(String gateway) {
         LOG.log(Level.WARNING, "gateway at {0}: not connected", gateway);
+        loop.post(() -> keys.onDisconnected(gateway));
         post(new SidecarEvent.GatewayDisconnected(gateway));
+    }
+
+    @Override
+    public void onKeyRefused() {
+        loop.post(keys::onOwnKeyRefused);
     }
 
     @Override
@@ -80,6 +90,7 @@ final class GatewayMessageListener implements ControlChannelClientListener {
 
     @Override
     public void onHeartbeat(String gateway, Heartbeat heartbeat) {
+        loop.post(() -> keys.onHeartbeat(gateway, heartbeat));
         var inFlight = Integer.toUnsignedLong(heartbeat.getInFlight());
         post(new SidecarEvent.InFlightReported(
                 gateway, inFlight, heartbeat.getOutOfRotation(), heartbeat.getHeldForStep()));

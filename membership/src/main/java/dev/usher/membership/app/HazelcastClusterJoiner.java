@@ -8,6 +8,7 @@ import dev.usher.membership.discovery.SeparationCounter;
 import dev.usher.membership.hazelcast.HazelcastMember;
 import dev.usher.membership.hazelcast.HazelcastMemberListener;
 import dev.usher.membership.protocol.DirectorQuorum;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.statemachine.RosterPublishSchedule;
 import dev.usher.membership.statemachine.SidecarEvent;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the sidecar a member of the desired Hazelcast cluster, or of none: joins, leaves, rejoins with
@@ -41,12 +43,14 @@ final class HazelcastClusterJoiner {
     private static final int SEARCHES_BEFORE_REJOIN = 10;
 
     private final SidecarTaskExecutor loop;
+    private final Supplier<EnrolledKeys> enrolledKeys;
     private final Consumer<SidecarEvent> events;
     private final Backoff backoff =
             new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30), new Random()::nextDouble);
     private final RosterPublishSchedule publishSchedule = new RosterPublishSchedule();
     private final SeparationCounter separation = new SeparationCounter(SEARCHES_BEFORE_REJOIN);
     private long sequence;
+    private @Nullable JoinTarget configuredTarget;
     private @Nullable JoinTarget desiredTarget;
     private @Nullable JoinedCluster current;
     private @Nullable ScheduledTask scheduledRetry;
@@ -55,6 +59,7 @@ final class HazelcastClusterJoiner {
     private boolean publishing;
     private boolean lastJoinFailed;
     private boolean hasMajority;
+    private boolean keyRefused;
 
     /// The cluster to join, and the own Director in it.
     record JoinTarget(SidecarClusterSettings cluster, SidecarConfigDirectorEntry self) {
@@ -73,20 +78,31 @@ final class HazelcastClusterJoiner {
     /// entries of this run are newer than those of earlier ones
     /// @param events receives [SidecarEvent.MembersChanged], and [SidecarEvent.ClusterLeft] when the sidecar is a
     /// member of no cluster and none is desired; called on the event loop
-    HazelcastClusterJoiner(SidecarTaskExecutor loop, int run, Consumer<SidecarEvent> events) {
+    HazelcastClusterJoiner(
+            SidecarTaskExecutor loop, int run, Supplier<EnrolledKeys> enrolledKeys, Consumer<SidecarEvent> events) {
         this.loop = loop;
+        this.enrolledKeys = enrolledKeys;
         this.events = events;
         this.sequence = (long) run << Integer.SIZE;
     }
 
     /// Sets the cluster to be in from now on; null for none.
     void setTarget(@Nullable JoinTarget target) {
-        desiredTarget = target;
+        configuredTarget = target;
+        desiredTarget = keyRefused ? null : target;
         if (scheduledRetry != null) {
             scheduledRetry.cancel();
             scheduledRetry = null;
         }
         reconcile();
+    }
+
+    /// A sidecar whose key is refused stays out of its cluster, since not all members can check that key.
+    void setKeyRefused(boolean refused) {
+        if (keyRefused != refused) {
+            keyRefused = refused;
+            setTarget(configuredTarget);
+        }
     }
 
     /// Publishes the entry in the roster if [RosterPublishSchedule] says that it is time.
@@ -118,7 +134,7 @@ final class HazelcastClusterJoiner {
             applyTarget(current, desiredTarget);
         } else if (current == null && desiredTarget != null) {
             join(desiredTarget);
-        } else if (current == null) {
+        } else if (current == null && configuredTarget == null) {
             events.accept(new SidecarEvent.ClusterLeft());
         }
     }
@@ -302,6 +318,11 @@ final class HazelcastClusterJoiner {
 
         /// Set on the event loop, for a shutdown that arrives before the result of the join.
         private boolean shutDown;
+
+        @Override
+        public EnrolledKeys enrolledKeys() {
+            return enrolledKeys.get();
+        }
 
         @Override
         public void onDirectorsChanged(Set<String> directors) {

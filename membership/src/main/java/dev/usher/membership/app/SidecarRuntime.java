@@ -9,6 +9,7 @@ import dev.usher.membership.config.ProgramLocator;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.config.SidecarSettings;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.UpdateStepRules;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.Directive;
@@ -51,6 +52,7 @@ final class SidecarRuntime {
     private final CompletableFuture<Boolean> shutdownComplete = new CompletableFuture<>();
     private final LocalDirectorMonitor directorMonitor;
     private final @Nullable DirectorUpdater updater;
+    private final EnrolledKeyTracker keys;
     private final HazelcastClusterJoiner membership;
     private final SidecarState initialState;
 
@@ -60,6 +62,7 @@ final class SidecarRuntime {
     private @Nullable ClusterConfiguration unusableConfiguration;
     private DirectorState loggedState = DirectorState.DIRECTOR_STATE_UNSPECIFIED;
     private long sinceEpochMillis;
+    private String ownKeyDigest = "";
 
     /// Reads the state file, and writes to it that a new run begins.
     ///
@@ -92,8 +95,12 @@ final class SidecarRuntime {
                 : new DirectorUpdater(update, programs, director, folder.path(), versionReader::read);
         this.directorMonitor = new LocalDirectorMonitor(
                 loop, director, updater == null ? versionReader::read : updater::version, this::handle);
-        this.membership =
-                new HazelcastClusterJoiner(loop, initialState.getRun(), event -> loop.post(() -> handle(event)));
+        this.keys = new EnrolledKeyTracker(folder.path(), write -> loop.runOnNewThread("key-writer", write));
+        this.membership = new HazelcastClusterJoiner(
+                loop,
+                initialState.getRun(),
+                cluster == null ? keys::memberKeys : () -> EnrolledKeys.UNKNOWN,
+                event -> loop.post(() -> handle(event)));
     }
 
     void start() {
@@ -140,9 +147,10 @@ final class SidecarRuntime {
     private void handle(SidecarEvent event) {
         var quorum = stateMachine.quorum();
         stateMachine.on(event, ticker.nanos()).forEach(this::perform);
-        if (event instanceof SidecarEvent.Enrolled && unusableConfiguration != null) {
-            applyConfiguration(unusableConfiguration);
+        if (event instanceof SidecarEvent.Enrolled) {
+            onEnrolled();
         }
+        membership.setKeyRefused(keys.isOwnKeyRefused());
         report();
         if (event instanceof SidecarEvent.MembersChanged(var directors)
                 && !stateMachine.quorum().equals(quorum)) {
@@ -151,6 +159,23 @@ final class SidecarRuntime {
                     "cluster: {0} {1}",
                     stateMachine.quorum(),
                     new TreeSet<>(directors));
+        }
+    }
+
+    private void onEnrolled() {
+        if (unusableConfiguration != null) {
+            applyConfiguration(unusableConfiguration);
+        }
+        var identity = controlChannel.identity();
+        if (identity == null) {
+            return;
+        }
+        var key = identity.chain().getFirst().getPublicKey();
+        ownKeyDigest = EnrolledKeys.digest(key);
+        var cluster = stateMachine.cluster();
+        if (cluster != null && ClusterSettingsFromGateway.isForAnotherKey(cluster, key)) {
+            LOG.log(Level.INFO, "{0}: has a new key; waiting for a configuration from a gateway", director);
+            stateMachine.on(new SidecarEvent.KeyChanged(), ticker.nanos()).forEach(this::perform);
         }
     }
 
@@ -244,7 +269,8 @@ final class SidecarRuntime {
         }
         var entry = stateMachine.desiredRosterEntry();
         if (entry != null) {
-            membership.publishIfDue(entry, sinceEpochMillis, ticker.nanos());
+            membership.publishIfDue(
+                    entry.toBuilder().setEnrolledKey(ownKeyDigest).build(), sinceEpochMillis, ticker.nanos());
         }
     }
 
@@ -342,7 +368,7 @@ final class SidecarRuntime {
         var channelSettings = new ControlChannelClientSettings(
                 director, settings.gateways(), key == null ? null : key.reveal(), folder.path());
         return channelOpener.open(
-                channelSettings, new GatewayMessageListener(loop, ticker, this::findProblem, this::handle));
+                channelSettings, new GatewayMessageListener(loop, ticker, keys, this::findProblem, this::handle));
     }
 
     private static String describe(Directive directive) {

@@ -17,6 +17,9 @@ public interface ControlChannelClientListener {
 
     void onDisconnected(String gateway);
 
+    /// The gateway has rejected the stream, as the Director has another key or none. Follows [#onDisconnected].
+    default void onKeyRefused() {}
+
     void onDirective(String gateway, Directive directive);
 
     void onHeartbeat(String gateway, Heartbeat heartbeat);

@@ -5,6 +5,7 @@ import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Backoff;
 import dev.usher.foundation.time.Timers.ScheduledTask;
 import dev.usher.membership.channel.SidecarIdentityFile.StoredIdentity;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.proto.Ack;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
@@ -205,6 +206,9 @@ final class ControlStreamClient {
             disconnect("ended the stream", backoff.next());
         } else if (status == GrpcStatus.UNAUTHENTICATED || status == GrpcStatus.PERMISSION_DENIED) {
             disconnect("rejects this sidecar: " + problem, rejectedRetryDelay());
+            if (problem.startsWith(EnrolledKeys.REPLACED) || problem.startsWith(EnrolledKeys.NOT_ENROLLED)) {
+                listener.onKeyRefused();
+            }
         } else {
             disconnect((status == null ? "no gRPC status" : status.name()) + ": " + problem, backoff.next());
         }

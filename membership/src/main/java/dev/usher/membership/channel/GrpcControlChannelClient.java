@@ -255,12 +255,15 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
     private Future<Void> requestCertificate(ControlStreamClient stream, String enrolmentKey) {
         enrolmentRunning = true;
         var previous = Objects.requireNonNull(stored);
-        return stream.sendEnrolment(new EnrolmentCall(settings.director(), previous.keyPair(), enrolmentKey))
+        var keyPair = enrolmentKey.isEmpty()
+                ? Future.succeededFuture(previous.keyPair())
+                : blocking(() -> identityFile.keyPairToEnrol(previous));
+        return keyPair.compose(keys -> stream.sendEnrolment(new EnrolmentCall(settings.director(), keys, enrolmentKey)))
                 .map(received -> enrolmentKey.isEmpty()
                         ? new StoredIdentity(received.keyPair(), received.identity(), previous.usedKeyDigest())
                         : received)
                 .compose(received -> blocking(() -> {
-                    identityFile.write(received);
+                    identityFile.writeEnrolled(received);
                     return received;
                 }))
                 .onComplete(_ -> enrolmentRunning = false)
@@ -277,7 +280,7 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
                 });
     }
 
-    private Future<StoredIdentity> blocking(Callable<StoredIdentity> action) {
+    private <T> Future<T> blocking(Callable<T> action) {
         return vertx.executeBlocking(action, false).map(Objects::requireNonNull);
     }
 

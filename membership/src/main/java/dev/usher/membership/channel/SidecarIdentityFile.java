@@ -38,7 +38,34 @@ final class SidecarIdentityFile {
     private final DurableFile file;
 
     SidecarIdentityFile(Path folder) {
-        this.file = new DurableFile(folder.resolve(SidecarIdentity.FILE_NAME));
+        this(new DurableFile(folder.resolve(SidecarIdentity.FILE_NAME)));
+    }
+
+    private SidecarIdentityFile(DurableFile file) {
+        this.file = file;
+    }
+
+    /// The key pair for an enrolment. After the first one it is a new pair, so that copies of the present one stop
+    /// working. It waits in a file of its own until [#writeEnrolled].
+    KeyPair keyPairToEnrol(StoredIdentity present) throws IOException, GeneralSecurityException {
+        if (present.identity() == null) {
+            return present.keyPair();
+        }
+        var next = new SidecarIdentityFile(new DurableFile(nextKeyPath()));
+        if (next.readOrCreate().keyPair().getPublic().equals(present.keyPair().getPublic())) {
+            // An earlier process ended between the two steps of writeEnrolled.
+            Files.delete(nextKeyPath());
+        }
+        return next.readOrCreate().keyPair();
+    }
+
+    void writeEnrolled(StoredIdentity enrolled) throws IOException {
+        write(enrolled);
+        Files.deleteIfExists(nextKeyPath());
+    }
+
+    private Path nextKeyPath() {
+        return file.path().resolveSibling("next-key.pem");
     }
 
     /// Reads the file, or creates it with a new key pair.

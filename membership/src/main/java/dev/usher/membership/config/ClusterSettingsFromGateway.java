@@ -2,12 +2,15 @@ package dev.usher.membership.config;
 
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
 import dev.usher.membership.protocol.proto.ProbeConfiguration;
 import java.security.KeyPair;
+import java.security.PublicKey;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +62,18 @@ public record ClusterSettingsFromGateway(
                         + " is missing (expected: the Director beside which this sidecar runs)"));
         var probe = received.hasProbe() ? probe(received.getProbe(), ownDirector) : ownProbe;
         return new ClusterSettingsFromGateway(cluster, ownDirector, probe);
+    }
+
+    /// Whether the configuration has a mesh certificate that is not for `key`.
+    public static boolean isForAnotherKey(ClusterConfiguration configuration, PublicKey key) {
+        try {
+            return configuration.hasMesh()
+                    && !Pem.certificate(configuration.getMesh().getCertificate().toByteArray())
+                            .getPublicKey()
+                            .equals(key);
+        } catch (CertificateException _) {
+            return true;
+        }
     }
 
     private static SidecarConfigDirectorEntry director(DirectorConfiguration received) {

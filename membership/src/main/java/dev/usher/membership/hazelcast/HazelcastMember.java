@@ -21,6 +21,7 @@ import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarMeshNode;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.DirectorQuorum;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.RosterConstants;
 import dev.usher.membership.protocol.RosterEntryCodec;
 import dev.usher.membership.protocol.RosterProtocol;
@@ -44,6 +45,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -88,10 +90,14 @@ public final class HazelcastMember {
     private volatile RosterProtocol protocol;
 
     private HazelcastMember(
-            SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address, boolean alone) {
+            SidecarClusterSettings cluster,
+            SidecarConfigDirectorEntry self,
+            InetAddress address,
+            boolean alone,
+            Supplier<EnrolledKeys> enrolledKeys) {
         this.self = self;
         this.codec = new RosterEntryCodec(cluster.name());
-        this.mesh = openMesh(cluster, self, address);
+        this.mesh = openMesh(cluster, self, address, enrolledKeys);
         this.clusterName = cluster.name();
         HazelcastInstance started = null;
         try {
@@ -127,7 +133,7 @@ public final class HazelcastMember {
             InetAddress address,
             boolean alone,
             HazelcastMemberListener listener) {
-        var member = new HazelcastMember(cluster, self, address, alone);
+        var member = new HazelcastMember(cluster, self, address, alone, listener::enrolledKeys);
         try {
             member.start(cluster, listener);
             return member;
@@ -304,11 +310,14 @@ public final class HazelcastMember {
     }
 
     private static @Nullable SidecarMeshNode openMesh(
-            SidecarClusterSettings cluster, SidecarConfigDirectorEntry self, InetAddress address) {
+            SidecarClusterSettings cluster,
+            SidecarConfigDirectorEntry self,
+            InetAddress address,
+            Supplier<EnrolledKeys> enrolledKeys) {
         if (!(cluster.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys))) {
             return null;
         }
-        var options = new SidecarMeshNode.Options(cluster.name(), self.name(), keys, peers(cluster));
+        var options = new SidecarMeshNode.Options(cluster.name(), self.name(), keys, peers(cluster), enrolledKeys);
         var ticker = Ticker.system();
         try {
             return SidecarMeshNode.open(options, address, new MeshRejectionCounter(cluster.name(), ticker), ticker);

@@ -1,9 +1,14 @@
 package dev.usher.membership.hazelcast;
 
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.util.Set;
 
 /// Callbacks about the cluster, on Hazelcast's threads. They must not block.
 public interface HazelcastMemberListener {
+    /// The keys that the other members must have now. Must not block.
+    default EnrolledKeys enrolledKeys() {
+        return EnrolledKeys.UNKNOWN;
+    }
 
     /// Sidecars of these Directors are present now, the own one included.
     void onDirectorsChanged(Set<String> directors);

@@ -13,6 +13,8 @@ public enum MeshRejectionReason {
     EXPIRED,
     /// The certificate is trusted, but names another cluster, Director or role than expected.
     WRONG_NAME,
+    /// The certificate is trusted, but its Director has enrolled with another key since.
+    REPLACED,
     /// The peer does not use TLS.
     PLAINTEXT,
     /// No mesh protocol was agreed on by ALPN.

@@ -5,6 +5,7 @@ import dev.usher.foundation.address.HostSockets;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.membership.mesh.MeshTlsHandshaker.AuthenticatedSocket;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -34,10 +35,12 @@ final class MeshSockets implements AutoCloseable {
     private final Map<ServerSocket, Thread> listeners = new ConcurrentHashMap<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
-    /// Each with the Director at its other end; empty where the certificate names none.
-    private final Map<MeshTunnel, String> tunnels = new ConcurrentHashMap<>();
+    private final Map<MeshTunnel, OtherEnd> tunnels = new ConcurrentHashMap<>();
 
     private volatile boolean closed;
+
+    /// @param director empty where the certificate names none
+    private record OtherEnd(String director, AuthenticatedSocket socket) {}
 
     MeshSockets(Ticker ticker, Timers timers) {
         this.ticker = ticker;
@@ -114,7 +117,7 @@ final class MeshSockets implements AutoCloseable {
     /// @param onFailure as in [MeshTunnel#run]
     void runTunnel(AuthenticatedSocket peer, Socket local, String director, Consumer<IOException> onFailure) {
         var tunnel = new MeshTunnel(peer.plain(), peer.tls(), local, ticker::nanos);
-        tunnels.put(tunnel, director);
+        tunnels.put(tunnel, new OtherEnd(director, peer));
         try {
             tunnel.run(onFailure);
         } finally {
@@ -126,7 +129,15 @@ final class MeshSockets implements AutoCloseable {
 
     void closeTunnels(String director) {
         tunnels.forEach((tunnel, other) -> {
-            if (other.equals(director)) {
+            if (other.director.equals(director)) {
+                tunnel.close();
+            }
+        });
+    }
+
+    void closeTunnelsOfReplacedKeys(EnrolledKeys keys) {
+        tunnels.forEach((tunnel, other) -> {
+            if (MeshTrust.isReplaced(other.socket.peerIdentity(), other.socket.peerCertificate(), keys)) {
                 tunnel.close();
             }
         });

@@ -54,6 +54,7 @@ final class MeshTlsHandshaker {
             Socket plain,
             SSLSocket tls,
             MeshTrafficType protocol,
+            X509Certificate peerCertificate,
             @Nullable MeshIdentity peerIdentity) {}
 
     /// Puts TLS over a connected socket.
@@ -127,7 +128,7 @@ final class MeshTlsHandshaker {
                 throw new MeshRejectedException(MeshRejectionReason.ALPN, "no mesh protocol agreed on");
             }
             var leaf = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-            return new AuthenticatedSocket(plain, socket, agreed, current.trust.verify(leaf));
+            return new AuthenticatedSocket(plain, socket, agreed, leaf, current.trust.verify(leaf));
         } catch (IOException e) {
             throw toRejection(e, timedOut.get(), limit);
         } finally {

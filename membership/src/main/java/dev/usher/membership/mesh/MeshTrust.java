@@ -2,6 +2,7 @@ package dev.usher.membership.mesh;
 
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -29,11 +31,12 @@ import org.jspecify.annotations.Nullable;
 /// new ones.
 ///
 /// As a trust manager it does so within the TLS handshake, so that a rejected peer receives a TLS alert. It
-/// announces no accepted CAs: every peer presents the one certificate that it has. *Immutable.*
+/// announces no accepted CAs: every peer presents the one certificate that it has. *Thread-safe.*
 final class MeshTrust extends X509ExtendedTrustManager {
 
     private final String cluster;
     private final List<Anchor> anchors;
+    private final Supplier<EnrolledKeys> enrolledKeys;
     private final Ticker ticker;
 
     /// One certificate by which peers are trusted.
@@ -50,9 +53,10 @@ final class MeshTrust extends X509ExtendedTrustManager {
     }
 
     /// @param trusted at least one; when none accepts a peer, the rejection reason is that of the first
-    MeshTrust(String cluster, List<MeshCredentials> trusted, Ticker ticker) {
+    MeshTrust(String cluster, List<MeshCredentials> trusted, Supplier<EnrolledKeys> enrolledKeys, Ticker ticker) {
         this.cluster = cluster;
         this.anchors = trusted.stream().flatMap(Anchor::of).toList();
+        this.enrolledKeys = enrolledKeys;
         this.ticker = ticker;
     }
 
@@ -84,7 +88,18 @@ final class MeshTrust extends X509ExtendedTrustManager {
                     subject(leaf) + " is " + (identity == null ? "without a mesh identity" : identity.uri())
                             + " (expected: a sidecar or gateway of cluster " + cluster + ")");
         }
+        if (isReplaced(identity, leaf, enrolledKeys.get())) {
+            throw new MeshRejectedException(
+                    MeshRejectionReason.REPLACED,
+                    identity.uri() + " has a former key (expected: the key that enrolled last)");
+        }
         return identity;
+    }
+
+    static boolean isReplaced(@Nullable MeshIdentity identity, X509Certificate leaf, EnrolledKeys keys) {
+        return identity != null
+                && identity.role() == MeshIdentity.Role.DIRECTOR
+                && keys.refuses(identity.name(), EnrolledKeys.digest(leaf.getPublicKey()));
     }
 
     private void checkSharedKey(X509Certificate leaf, X509Certificate own) throws MeshRejectedException {

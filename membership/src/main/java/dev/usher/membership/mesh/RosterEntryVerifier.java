@@ -2,6 +2,7 @@ package dev.usher.membership.mesh;
 
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.RosterEntry;
 import java.security.cert.CertificateException;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies that a roster entry was signed by the sidecar of the Director that it describes.
@@ -27,7 +29,7 @@ public final class RosterEntryVerifier {
     /// @param trusted keys by which signatures are accepted; the newest first
     public RosterEntryVerifier(String cluster, List<MeshCredentials> trusted, Ticker ticker) {
         this.cluster = cluster;
-        this.trust = new MeshTrust(cluster, trusted, ticker);
+        this.trust = new MeshTrust(cluster, trusted, () -> EnrolledKeys.UNKNOWN, ticker);
     }
 
     /// Returns why an entry is rejected, or null when it is valid.
@@ -49,6 +51,12 @@ public final class RosterEntryVerifier {
         } catch (CertificateException _) {
             return MeshRejectionReason.UNTRUSTED;
         }
+    }
+
+    /// The digest of the key that signed the entry which was last found valid for `director`.
+    public String signerDigest(String director) {
+        return EnrolledKeys.digest(
+                Objects.requireNonNull(certificates.get(director)).getPublicKey());
     }
 
     private X509Certificate parse(String director, byte[] der) throws CertificateException {

@@ -3,6 +3,7 @@ package dev.usher.membership.mesh;
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,11 @@ public final class SidecarMeshNode implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SidecarMeshNode.class.getName());
     private static final Duration EXPIRY_CHECK = Duration.ofHours(12);
+
+    private static final Duration KEY_CHECK = Duration.ofSeconds(2);
+
+    /// How long the sidecar of a removed Director gets to leave in order, before the other sidecars cut it off.
+    private static final Duration LEAVE_TIME = Duration.ofSeconds(5);
 
     private static final int REMOVED_MAX = 30;
 
@@ -58,7 +65,13 @@ public final class SidecarMeshNode implements AutoCloseable {
     ///
     /// @param self the node's own name; for a sidecar its Director's
     /// @param directors all Directors of the cluster
-    public record Options(String cluster, String self, MeshCredentials keys, List<SidecarMeshAddress> directors) {
+    /// @param enrolledKeys knows no Director unless the certificates are for the enrolled keys; must not block
+    public record Options(
+            String cluster,
+            String self,
+            MeshCredentials keys,
+            List<SidecarMeshAddress> directors,
+            Supplier<EnrolledKeys> enrolledKeys) {
         public Options {
             directors = List.copyOf(directors);
         }
@@ -73,10 +86,13 @@ public final class SidecarMeshNode implements AutoCloseable {
         this.ticker = ticker;
         this.rejections = rejections;
         this.handshaker = new MeshTlsHandshaker(
-                options.keys, new MeshTrust(options.cluster, List.of(options.keys), ticker), timers);
+                options.keys,
+                new MeshTrust(options.cluster, List.of(options.keys), options.enrolledKeys, ticker),
+                timers);
         this.sockets = new MeshSockets(ticker, timers);
         warnOfExpiry();
         timers.every(EXPIRY_CHECK, this::warnOfExpiry);
+        timers.every(KEY_CHECK, () -> sockets.closeTunnelsOfReplacedKeys(options.enrolledKeys.get()));
     }
 
     /// Opens the mesh for a sidecar, which others reach at `bind`, or for a gateway, which has egresses
@@ -113,7 +129,7 @@ public final class SidecarMeshNode implements AutoCloseable {
             throw new IOException("the mesh is closed");
         }
         var previous = options.directorNames();
-        options = new Options(options.cluster, options.self, options.keys, directors);
+        options = new Options(options.cluster, options.self, options.keys, directors, options.enrolledKeys);
         closeRemovedEgresses(previous);
         if (ingress != null && bind != null) {
             ingress.connections.updateAllowedDirectors(options.directorNames());
@@ -127,18 +143,18 @@ public final class SidecarMeshNode implements AutoCloseable {
     /// @param own the node's own keys from now on
     /// @param trusted keys whose peers are accepted; the newest first
     public synchronized void updateKeys(MeshCredentials own, List<MeshCredentials> trusted) {
-        options = new Options(options.cluster, options.self, own, options.directors);
-        handshaker.updateKeys(own, new MeshTrust(options.cluster, trusted, ticker));
+        options = new Options(options.cluster, options.self, own, options.directors, options.enrolledKeys);
+        handshaker.updateKeys(own, new MeshTrust(options.cluster, trusted, options.enrolledKeys, ticker));
     }
 
-    /// Closes the egresses of Directors removed now after the overlap; those removed earlier at once, when
+    /// Closes the egresses of Directors removed now after a while; those removed earlier at once, when
     /// there are too many.
     private void closeRemovedEgresses(Set<String> previous) {
         var removed = new HashSet<>(egresses.keySet());
         removed.removeAll(options.directorNames());
         for (var director : removed) {
             if (previous.contains(director)) {
-                timers.after(MovableMeshListener.OVERLAP, () -> closeEgress(director));
+                timers.after(ingress == null ? MovableMeshListener.OVERLAP : LEAVE_TIME, () -> closeEgress(director));
             } else if (removed.size() > REMOVED_MAX) {
                 closeEgress(director);
             }

@@ -95,6 +95,16 @@ final class DirectiveProcessor {
         processNext();
     }
 
+    /// Gateways then send the same revision again, as to a new sidecar.
+    void forgetConfiguration() {
+        currentState = currentState.toBuilder()
+                .clearCluster()
+                .clearConfiguredEpoch()
+                .clearConfiguredRevision()
+                .build();
+        processNext();
+    }
+
     void onDirective(DirectiveReceived received) {
         if (stateMachine.shuttingDown()) {
             sendAnswer(received, SHUTTING_DOWN);

@@ -27,6 +27,9 @@ public sealed interface SidecarEvent {
     /// A gateway enrolled the sidecar in this estate.
     record Enrolled(String estate) implements SidecarEvent {}
 
+    /// The configuration from a gateway has a certificate for a key that the sidecar no longer has.
+    record KeyChanged() implements SidecarEvent {}
+
     /// @param name from its `Welcome`
     record GatewayConnected(String gateway, String name) implements SidecarEvent {}
 

@@ -116,6 +116,10 @@ public final class SidecarStateMachine {
             case SidecarEvent.VersionRead(var version) -> directorVersion = version;
             case SidecarEvent.MembersChanged(var directors) -> presentDirectors = directors;
             case SidecarEvent.Enrolled(var estate) -> directives.onEnrolled(estate);
+            case SidecarEvent.KeyChanged _ -> {
+                actions.add(new SidecarAction.LeaveCluster());
+                directives.forgetConfiguration();
+            }
             case SidecarEvent.GatewayConnected(var gateway, var name) -> {
                 if (gateways.size() < GATEWAYS_MAX) {
                     gateways.put(gateway, new ConnectedGateway(name, false, "", false));
@@ -317,8 +321,7 @@ public final class SidecarStateMachine {
     }
 
     /// The current cluster configuration, or null while the sidecar belongs to no cluster.
-    @Nullable
-    ClusterConfiguration cluster() {
+    public @Nullable ClusterConfiguration cluster() {
         if (!settings.managed()) {
             return settings.clusterFromFile();
         }

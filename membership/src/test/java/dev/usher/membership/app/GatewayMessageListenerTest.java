@@ -6,6 +6,7 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.Heartbeat;
 import dev.usher.membership.statemachine.SidecarEvent;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +22,12 @@ class GatewayMessageListenerTest {
     private final SidecarTaskExecutor loop = new SidecarTaskExecutor();
     private final FakeTicker time = new FakeTicker();
     private final List<SidecarEvent> events = new CopyOnWriteArrayList<>();
-    private final GatewayMessageListener listener =
-            new GatewayMessageListener(loop, time, directive -> directive.getId() + "?", events::add);
+    private final GatewayMessageListener listener = new GatewayMessageListener(
+            loop,
+            time,
+            new EnrolledKeyTracker(Path.of("absent"), _ -> {}),
+            directive -> directive.getId() + "?",
+            events::add);
 
     @AfterEach
     void close() {

@@ -95,6 +95,10 @@ class StoredConfigurationIT {
 
         Eventually.holds("an error", TIMEOUT, () -> !errors.isEmpty());
         assertThat(errors).singleElement().asString().contains("stored configuration not usable", "another key");
+        Eventually.holds(
+                "it asks for a configuration",
+                TIMEOUT,
+                () -> gateway.hello().getStatus().getConfigRevision() == 0);
     }
 
     private ClusterConfiguration configuration() throws Exception {

@@ -7,6 +7,7 @@ import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.config.SidecarClusterSettings;
 import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.statemachine.SidecarEvent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,7 +87,8 @@ class StuckClusterIT {
     private static final class Sidecar {
 
         private final SidecarTaskExecutor loop = new SidecarTaskExecutor();
-        private final HazelcastClusterJoiner joiner = new HazelcastClusterJoiner(loop, 1, this::on);
+        private final HazelcastClusterJoiner joiner =
+                new HazelcastClusterJoiner(loop, 1, () -> EnrolledKeys.UNKNOWN, this::on);
         private volatile int present;
         private volatile boolean left;
 

@@ -3,11 +3,13 @@ package dev.usher.membership.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +59,30 @@ class MeshChangeIT extends MeshTestCase {
             assertThat(isClosedByPeer(socket)).isTrue();
         }
         assertThat(rejections.total(MeshRejectionReason.WRONG_NAME)).isPositive();
+    }
+
+    @Test
+    void aReplacedKeyLosesItsConnectionsAndGetsNoNewOne() throws IOException {
+        sidecar("director-1");
+        var old = sidecar("director-2");
+        var gateway = gateway();
+        try (var fromOld = UntrustedTlsPeer.connect(old.loopbackAddressOf("director-1"), MEMBER_PORT);
+                var toOld = UntrustedTlsPeer.connect(gateway.loopbackAddressOf("director-2"), CLIENT_PORT)) {
+            for (var socket : List.of(fromOld, toOld)) {
+                socket.getOutputStream().write('x');
+                assertThat(socket.getInputStream().readNBytes(2)).hasSize(2);
+            }
+
+            enrolledKeys = new EnrolledKeys(Map.of("director-2", "sha256:00"));
+
+            Eventually.holds("both are closed", LIMIT, () -> isClosedByPeer(fromOld) && isClosedByPeer(toOld));
+        }
+        try (var again = UntrustedTlsPeer.connect(old.loopbackAddressOf("director-1"), MEMBER_PORT)) {
+            assertThat(isClosedByPeer(again)).isTrue();
+        }
+        Eventually.holds("it is counted", LIMIT, () -> rejections.total(MeshRejectionReason.REPLACED) > 0);
+        assertThat(sendHello(gateway.loopbackAddressOf("director-1"), CLIENT_PORT))
+                .isEqualTo("chello");
     }
 
     @Test

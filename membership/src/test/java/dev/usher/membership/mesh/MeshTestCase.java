@@ -3,6 +3,7 @@ package dev.usher.membership.mesh;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -35,6 +36,7 @@ abstract class MeshTestCase {
     final List<AutoCloseable> closeables = new ArrayList<>();
     final MeshRejectionCounter rejections = new MeshRejectionCounter(cluster, TICKER);
     List<SidecarMeshAddress> peers = List.of();
+    volatile EnrolledKeys enrolledKeys = EnrolledKeys.UNKNOWN;
 
     @BeforeEach
     void choosePorts() {
@@ -66,7 +68,7 @@ abstract class MeshTestCase {
 
     SidecarMeshNode sidecar(String director, MeshCredentials keys) throws IOException {
         return SidecarMeshNode.open(
-                new SidecarMeshNode.Options(cluster, director, keys, peers),
+                new SidecarMeshNode.Options(cluster, director, keys, peers, () -> enrolledKeys),
                 UntrustedTlsPeer.LOOPBACK,
                 rejections,
                 TICKER);
@@ -79,7 +81,10 @@ abstract class MeshTestCase {
     SidecarMeshNode gateway(MeshCredentials own, X509Certificate trusted) throws IOException {
         var keys = new MeshCredentials(own.chain(), own.key(), trusted, List.of());
         var mesh = SidecarMeshNode.open(
-                new SidecarMeshNode.Options(cluster, "gateway-1", keys, peers), null, rejections, TICKER);
+                new SidecarMeshNode.Options(cluster, "gateway-1", keys, peers, () -> enrolledKeys),
+                null,
+                rejections,
+                TICKER);
         closeables.add(mesh);
         return mesh;
     }

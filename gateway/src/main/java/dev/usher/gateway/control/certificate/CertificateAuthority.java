@@ -1,6 +1,5 @@
 package dev.usher.gateway.control.certificate;
 
-import dev.usher.foundation.crypto.Sha256;
 import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateGenerator.KeyAndChain;
@@ -19,6 +18,7 @@ import dev.usher.gateway.core.model.EnrolmentKeyGenerator;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshIdentity;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -131,7 +131,7 @@ public final class CertificateAuthority {
     /// @return the certificate chain, the sidecar's own certificate first
     public SidecarAccessDecision<List<X509Certificate>> enrol(DirectorName director, String key, PublicKey subject)
             throws IOException, GeneralSecurityException {
-        var publicKeyDigest = Sha256.text(subject.getEncoded());
+        var publicKeyDigest = EnrolledKeys.digest(subject);
         var decision = store.<SidecarAccessDecision<List<X509Certificate>>>write(transaction -> {
             var enrolment = enrolment(transaction, director);
             var digest = EnrolmentKeyGenerator.digest(key);
@@ -196,11 +196,11 @@ public final class CertificateAuthority {
             throws IOException, GeneralSecurityException {
         refreshPublicKeyDigest(director);
         var certified = publicKeyDigests.get(director);
-        if (certified != null && !EnrolmentKeyGenerator.digestsEqual(certified, Sha256.text(subject.getEncoded()))) {
+        if (certified != null && !EnrolmentKeyGenerator.digestsEqual(certified, EnrolledKeys.digest(subject))) {
             return new Denied<>(
                     certified.equals(EnrolmentRow.NO_PUBLIC_KEY)
-                            ? "not enrolled"
-                            : "another sidecar has enrolled since, or the store was restored from a backup"
+                            ? EnrolledKeys.NOT_ENROLLED + " (expected: a new enrolment key)"
+                            : EnrolledKeys.REPLACED + ", or the store was restored from a backup"
                                     + " (expected: a new enrolment key)");
         }
         if (highestEpoch < 0 || highestEpoch > EPOCH_MAX) {

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.SidecarDrainTargets;
+import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
 public record ControlChannelDependencies(
         String gatewayName,
         CertificateAuthority authority,
+        StoreCopyCache storeCopy,
         ClusterStateTracker clusterStates,
         ServedClusters servedClusters,
         SidecarDrainTargets drainTargets,

@@ -17,6 +17,7 @@ import dev.usher.membership.protocol.proto.Drain;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
+import dev.usher.membership.protocol.proto.MemberKeys;
 import dev.usher.membership.protocol.proto.ShutdownNotice;
 import dev.usher.membership.protocol.proto.Status;
 import dev.usher.membership.protocol.proto.Undrain;
@@ -56,6 +57,9 @@ final class ControlStreamHandler {
     private static final Duration CONFIGURE_VALIDITY = Duration.ofSeconds(60);
     private static final Duration SHUTDOWN_DRAIN_MAX = Duration.ofSeconds(60);
 
+    private static final String NO_SUCH_DIRECTOR =
+            "no such Director (expected: one that this gateway has; if it was deleted, stop this sidecar)";
+
     private final Vertx vertx;
     private final ControlChannelDependencies dependencies;
     private final CertificateAuthority authority;
@@ -63,6 +67,7 @@ final class ControlStreamHandler {
     private volatile SidecarConfigurations configurations;
     private final PendingDirectives pendingDirectives;
     private final ConfigurationSender configurationSender;
+    private final EnrolledKeyCheck keyCheck;
     private final ControlConcurrencyLimit streamLimit;
 
     /// For callers without a certificate, as anybody can be one.
@@ -91,6 +96,7 @@ final class ControlStreamHandler {
         this.pendingDirectives = new PendingDirectives(dependencies.ticker());
         this.configurationSender =
                 new ConfigurationSender((director, action) -> sendDirective(director, action, CONFIGURE_VALIDITY));
+        this.keyCheck = new EnrolledKeyCheck(vertx, authority, dependencies.storeCopy());
         this.streamLimit = new ControlConcurrencyLimit("streams", streamsMax);
         this.rejectionLog = new LogThrottle(dependencies.ticker());
         this.epoch = authority.epoch();
@@ -101,7 +107,7 @@ final class ControlStreamHandler {
         configurations = next;
         for (var stream : List.copyOf(authorisedStreams.values())) {
             if (!next.hasDirector(stream.director())) {
-                stream.endWithStatus(GrpcStatus.PERMISSION_DENIED, "no such Director");
+                stream.endWithStatus(GrpcStatus.PERMISSION_DENIED, NO_SUCH_DIRECTOR);
             } else {
                 configureIfOutdated(stream);
             }
@@ -137,7 +143,7 @@ final class ControlStreamHandler {
     void onHello(SidecarControlStream stream, Hello hello) {
         var problem = stream.peer().identityProblem(authority.estateName(), hello.getDirector());
         if (problem == null && !configurations.hasDirector(new DirectorName(hello.getDirector()))) {
-            problem = "no such Director";
+            problem = NO_SUCH_DIRECTOR;
         }
         if (problem != null) {
             reject(stream, hello, problem);
@@ -304,6 +310,10 @@ final class ControlStreamHandler {
                 : pendingDirectives.send(director, directive, validity, stream::sendDirective);
     }
 
+    MemberKeys memberKeys(DirectorName director) {
+        return keyCheck.memberKeys(director, configurations);
+    }
+
     /// The step of a rollout for which this gateway holds `director` out of rotation; empty for none.
     String heldForStep(DirectorName director) {
         return clusterStates
@@ -373,6 +383,7 @@ final class ControlStreamHandler {
                 ? Map.<DirectorName, DirectorTrafficForSidecar>of()
                 : dependencies.directorTraffic().get();
         List.copyOf(streams).forEach(stream -> stream.check(traffic));
+        List.copyOf(authorisedStreams.values()).forEach(keyCheck::endIfReplaced);
         pendingDirectives.expire();
         endExpiredShutdownDrains();
     }

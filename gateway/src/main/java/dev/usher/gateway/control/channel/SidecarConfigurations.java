@@ -13,6 +13,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.protocol.proto.ClusterConfiguration;
 import dev.usher.membership.protocol.proto.DirectorConfiguration;
+import dev.usher.membership.protocol.proto.MemberKeys;
 import dev.usher.membership.protocol.proto.MeshConfiguration;
 import dev.usher.membership.protocol.proto.ProbeConfiguration;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Which Directors' sidecars may connect, which managed cluster each belongs to, and the configuration it
 /// should run there. Its mesh certificate is not part of that: one is issued each time a configuration is
@@ -99,6 +101,23 @@ record SidecarConfigurations(
     boolean hasContentOf(SidecarAssignmentRow assignment) {
         var content = assignment.cluster() == null ? null : contents.get(assignment.cluster());
         return content != null && content.declaredHash.equals(assignment.configurationDigest());
+    }
+
+    /// The enrolled keys of the mesh in which the sidecar of `director` should be. They are no part of the
+    /// configuration,
+    /// whose hash must be the same in all releases.
+    MemberKeys memberKeys(DirectorName director, Map<String, String> enrolledKeys) {
+        var assignment = assignments.get(director);
+        if (assignment == null || !hasContentOf(assignment)) {
+            return MemberKeys.getDefaultInstance();
+        }
+        var cluster = Objects.requireNonNull(contents.get(assignment.cluster())).configuration;
+        var keys = MemberKeys.newBuilder().setCurrent(true);
+        Stream.concat(cluster.getDirectorsList().stream(), cluster.getJoiningList().stream())
+                .map(DirectorConfiguration::getName)
+                .filter(name -> cluster.hasMesh() && enrolledKeys.containsKey(name))
+                .forEach(name -> keys.putDigests(name, enrolledKeys.get(name)));
+        return keys.build();
     }
 
     /// The configuration for the sidecar of `assignment`, which must have a managed cluster. Blocks.

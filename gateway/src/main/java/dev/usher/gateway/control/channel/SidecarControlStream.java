@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.channel;
 
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.FromGateway;
 import dev.usher.membership.protocol.proto.FromSidecar;
@@ -48,6 +49,7 @@ final class SidecarControlStream {
     private final GrpcServerRequest<FromSidecar, FromGateway> call;
     private final ControlChannelPeer peer;
     private final ControlStreamHandler handler;
+    private final String keyDigest;
     private final long number;
     private final boolean firstRelease;
     private int queued;
@@ -79,6 +81,8 @@ final class SidecarControlStream {
             boolean firstRelease) {
         this.call = call;
         this.peer = ControlChannelPeer.of(call.connection());
+        var key = peer.publicKey();
+        this.keyDigest = key == null ? "" : EnrolledKeys.digest(key);
         this.handler = handler;
         this.number = number;
         this.firstRelease = firstRelease;
@@ -185,6 +189,7 @@ final class SidecarControlStream {
             send(FromGateway.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder()
                             .setInFlight(traffic.inFlight())
+                            .setMemberKeys(handler.memberKeys(director()))
                             .setHeldForStep(handler.heldForStep(director()))
                             .setOutOfRotation(outOfRotationEverywhere))
                     .build());
@@ -256,6 +261,10 @@ final class SidecarControlStream {
 
     PublicKey publicKey() {
         return Objects.requireNonNull(peer.publicKey());
+    }
+
+    String keyDigest() {
+        return keyDigest;
     }
 
     Status status() {

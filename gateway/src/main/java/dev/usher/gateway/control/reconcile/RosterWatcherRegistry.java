@@ -3,6 +3,7 @@ package dev.usher.gateway.control.reconcile;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.roster.HazelcastRosterWatcher;
+import dev.usher.gateway.control.roster.RosterKeys;
 import dev.usher.gateway.control.roster.RosterWatchTarget;
 import dev.usher.gateway.control.store.ClusterGrowth;
 import dev.usher.gateway.core.config.cluster.ClusterSidecars;
@@ -11,12 +12,14 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs one roster watcher for the sidecars of each cluster, from [#start] on.
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class RosterWatcherRegistry implements AutoCloseable {
 
     private final Function<ClusterSidecars, @Nullable SidecarToSidecarEncryption> security;
+    private final Supplier<EnrolledKeys> enrolledKeys;
     private final Ticker ticker;
     private final Consumer<LastReadClusterRoster> listener;
     private final Map<ClusterName, WatchedCluster> watchers = new HashMap<>();
@@ -46,9 +50,11 @@ public final class RosterWatcherRegistry implements AutoCloseable {
     /// cluster is not watched
     public RosterWatcherRegistry(
             Function<ClusterSidecars, @Nullable SidecarToSidecarEncryption> security,
+            Supplier<EnrolledKeys> enrolledKeys,
             Ticker ticker,
             Consumer<LastReadClusterRoster> listener) {
         this.security = security;
+        this.enrolledKeys = enrolledKeys;
         this.ticker = ticker;
         this.listener = listener;
     }
@@ -99,7 +105,12 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         if (keys == null) {
             return;
         }
-        var target = new RosterWatchTarget(cluster.name(), connection.sidecars, connection.newcomers, keys);
+        var target = new RosterWatchTarget(
+                cluster.name(),
+                connection.sidecars,
+                connection.newcomers,
+                keys,
+                new RosterKeys(enrolledKeys, cluster.usesIssuedCertificates()));
         var watcher = old == null ? new HazelcastRosterWatcher(target, ticker, listener) : old.watcher;
         if (old == null) {
             watcher.start(Objects.requireNonNull(timers));

@@ -250,6 +250,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private void readRoster() {
         var members = Map.<String, String>of();
         boolean available = false;
+        entries.applyKeys(target.keys());
         try {
             var currentClients = clientsIfNeeded();
             if (currentClients != null && currentClients.isConnected()) {
@@ -257,8 +258,7 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
                 members = currentClients.presentMembers();
                 available = true;
                 lastReadNanos = ticker.nanos();
-                lastPresentDirectors =
-                        (int) members.values().stream().distinct().count();
+
                 readEntries(currentClients, members);
             }
         } catch (InterruptedException _) {
@@ -269,7 +269,10 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
             LOG.log(Level.DEBUG, "roster of " + cluster + ": not read", e);
         }
         connected = available;
-        logPresence(members.size());
+        if (available) {
+            lastPresentDirectors = entries.countPresent(members);
+        }
+        logPresence(available ? lastPresentDirectors : 0);
         var roster = new LastReadClusterRoster(
                 cluster,
                 available,
@@ -319,7 +322,12 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
     private RosterClients openClients() throws IOException, InterruptedException {
         if (mesh == null && target.security() instanceof SidecarToSidecarEncryption.MutualTls(var keys)) {
             mesh = SidecarMeshNode.open(
-                    new SidecarMeshNode.Options(cluster.value(), "gateway", keys, target.meshPeers()),
+                    new SidecarMeshNode.Options(
+                            cluster.value(),
+                            "gateway",
+                            keys,
+                            target.meshPeers(),
+                            () -> target.keys().ofMesh()),
                     null,
                     meshRejections,
                     ticker);

@@ -11,6 +11,7 @@ import dev.usher.membership.protocol.proto.RosterEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,14 @@ final class RosterEntryTracker {
     private final RosterEntryCodec codec;
     final RosterRejectionCounter rejections;
     private final Map<DirectorName, TrackedReport> trackedReports = new HashMap<>();
+
+    /// The digest of the enrolled key behind each accepted report; empty if unknown.
+    private final Map<DirectorName, String> reportKeys = new HashMap<>();
+
+    /// The Directors for which a replaced key has reported.
+    private final Set<DirectorName> replaced = new HashSet<>();
+
+    private RosterKeys keys = RosterKeys.UNKNOWN;
     private @Nullable RosterEntryVerifier verifier;
 
     /// @param report the last accepted one; null if there has been none
@@ -78,8 +87,12 @@ final class RosterEntryTracker {
         if (rejection != null) {
             var detail = "member " + report.getMember() + ", sequence " + report.getSequence();
             rejections.onRejected(director, value, rejection, detail);
+            if (rejection == RosterRejectionReason.REPLACED) {
+                replaced.add(director);
+            }
             return;
         }
+        reportKeys.put(director, keyOf(report));
         trackedReports.put(
                 director,
                 before != null && report.equals(before.report)
@@ -100,11 +113,52 @@ final class RosterEntryTracker {
                 return RosterRejectionReason.of(reason);
             }
         }
+        if (keys.enrolled().get().refuses(director.value(), keyOf(report))) {
+            return RosterRejectionReason.REPLACED;
+        }
         if (!director.value().equals(members.get(report.getMember()))) {
             return RosterRejectionReason.ABSENT_MEMBER;
         }
         boolean restored = before != null && before.value == null && report.equals(before.report);
         return before == null || restored || isNewer(before.report, report) ? null : RosterRejectionReason.REPLAYED;
+    }
+
+    /// @param report the one that was verified last
+    private String keyOf(DirectorReport report) {
+        return keys.certified() && verifier != null
+                ? verifier.signerDigest(report.getDirector())
+                : report.getEnrolledKey();
+    }
+
+    /// Also forgets the reports of keys that were replaced since they were accepted. Called before each reading.
+    void applyKeys(RosterKeys next) {
+        keys = next;
+        var enrolled = next.enrolled().get();
+        Map.copyOf(reportKeys).forEach((director, key) -> {
+            if (enrolled.refuses(director.value(), key)) {
+                reportKeys.remove(director);
+                trackedReports.remove(director);
+                replaced.add(director);
+            }
+        });
+    }
+
+    /// How many Directors count for the quorum. Sidecars of earlier releases admit a member with a replaced key, so
+    /// where its key can be in doubt, a member counts only once its report is accepted.
+    ///
+    /// @param members the Director of each present member, by the member's id
+    int countPresent(Map<String, String> members) {
+        return (int) members.values().stream()
+                .distinct()
+                .map(DirectorName::new)
+                .filter(director -> hasPresentReporter(director, members)
+                        || !(keys.ofMesh().knows(director.value()) || replaced.contains(director)))
+                .count();
+    }
+
+    private boolean hasPresentReporter(DirectorName director, Map<String, String> members) {
+        var tracked = trackedReports.get(director);
+        return tracked != null && tracked.report != null && members.containsKey(tracked.report.getMember());
     }
 
     /// Replaces the signature check; null in a cluster without TLS.
@@ -115,6 +169,8 @@ final class RosterEntryTracker {
     /// Forgets the reports of all other Directors.
     void retain(Set<DirectorName> directors) {
         trackedReports.keySet().retainAll(directors);
+        reportKeys.keySet().retainAll(directors);
+        replaced.retainAll(directors);
     }
 
     /// The last accepted report of each Director that has a value in the map.

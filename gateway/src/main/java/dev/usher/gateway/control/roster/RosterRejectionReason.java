@@ -15,6 +15,8 @@ enum RosterRejectionReason {
     EXPIRED,
     /// Its certificate belongs to another Director, cluster or gateway.
     WRONG_NAME,
+    /// Its Director has enrolled with another key since.
+    REPLACED,
     /// Its signature does not match the certificate's key.
     SIGNATURE,
     /// The member that wrote it is not in the cluster, or belongs to another Director.
@@ -32,6 +34,7 @@ enum RosterRejectionReason {
             case NO_CERTIFICATE -> UNSIGNED;
             case EXPIRED -> EXPIRED;
             case WRONG_NAME -> WRONG_NAME;
+            case REPLACED -> REPLACED;
             case SIGNATURE -> SIGNATURE;
             case UNTRUSTED, PLAINTEXT, ALPN, TLS, TIMEOUT, LIMIT, REFUSED_US -> UNTRUSTED;
         };

@@ -23,17 +23,18 @@ public record RosterWatchTarget(
         ClusterName cluster,
         List<SidecarMeshAddress> sidecars,
         List<SidecarMeshAddress> newcomers,
-        SidecarToSidecarEncryption security) {
+        SidecarToSidecarEncryption security,
+        RosterKeys keys) {
 
     public RosterWatchTarget {
         sidecars = List.copyOf(sidecars);
         newcomers = List.copyOf(newcomers);
     }
 
-    /// A cluster without newcomers.
+    /// A cluster without newcomers and enrolments.
     public RosterWatchTarget(
             ClusterName cluster, List<SidecarMeshAddress> sidecars, SidecarToSidecarEncryption security) {
-        this(cluster, sidecars, List.of(), security);
+        this(cluster, sidecars, List.of(), security, RosterKeys.UNKNOWN);
     }
 
     /// The sidecars of these Directors.
@@ -50,7 +51,7 @@ public record RosterWatchTarget(
     /// The same, with the sidecars of these Directors before the others.
     RosterWatchTarget withFirst(Set<String> directors) {
         var order = Comparator.comparing((SidecarMeshAddress sidecar) -> !directors.contains(sidecar.name()));
-        return new RosterWatchTarget(cluster, sidecars.stream().sorted(order).toList(), newcomers, security);
+        return new RosterWatchTarget(cluster, sidecars.stream().sorted(order).toList(), newcomers, security, keys);
     }
 
     Set<DirectorName> directors() {

@@ -120,6 +120,9 @@ public interface ReadTransaction {
     /// Directors whose sidecar has enrolled, with when their newest key was used; 0 if that one was not.
     Map<DirectorName, Long> enrolledDirectors();
 
+    /// The [EnrolmentRow#publicKeyDigest] of each Director for which it is known, by name.
+    Map<String, String> enrolledKeys();
+
     /// The enrolment of the Director whose newest enrolment key has this digest.
     Optional<EnrolmentRow> enrolmentByKeyDigest(String digest);
 

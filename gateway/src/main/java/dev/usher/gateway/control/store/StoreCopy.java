@@ -17,6 +17,7 @@ import java.util.Map;
 /// @param drains sorted by Director
 /// @param assignments sorted by Director
 /// @param enrolled see [ReadTransaction#enrolledDirectors]
+/// @param enrolledKeys see [ReadTransaction#enrolledKeys]
 /// @param problems see [ReadTransaction#rowProblems]
 /// @param changeCounters read in the same transaction
 /// @param readEpochMillis when the rows were read
@@ -29,6 +30,7 @@ public record StoreCopy(
         List<DrainRow> drains,
         List<SidecarAssignmentRow> assignments,
         Map<DirectorName, Long> enrolled,
+        Map<String, String> enrolledKeys,
         List<RowProblem> problems,
         StoreChangeCounters changeCounters,
         long readEpochMillis) {
@@ -47,6 +49,7 @@ public record StoreCopy(
         problems = List.copyOf(problems);
         // Not Map.copyOf, whose lookups are slow for names that differ only in a number.
         enrolled = Collections.unmodifiableMap(new HashMap<>(enrolled));
+        enrolledKeys = Collections.unmodifiableMap(new HashMap<>(enrolledKeys));
     }
 
     /// A copy without drains and sidecar assignments.
@@ -67,6 +70,7 @@ public record StoreCopy(
                 List.of(),
                 List.of(),
                 Map.of(),
+                Map.of(),
                 List.of(),
                 changeCounters,
                 readEpochMillis);
@@ -83,6 +87,7 @@ public record StoreCopy(
                 drains,
                 assignments,
                 enrolled,
+                enrolledKeys,
                 problems,
                 changeCounters,
                 readEpochMillis);
@@ -103,6 +108,7 @@ public record StoreCopy(
                 drains,
                 assignments,
                 enrolled,
+                enrolledKeys,
                 problems,
                 changeCounters,
                 readEpochMillis);

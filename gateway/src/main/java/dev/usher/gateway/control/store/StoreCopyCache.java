@@ -5,6 +5,7 @@ import dev.usher.foundation.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ public final class StoreCopyCache {
                 records.drains(),
                 records.assignments(),
                 records.enrolledDirectors(),
+                records.enrolledKeys(),
                 Stream.of(
                                 records.rowProblems(),
                                 problemsIn(RowFormat.TOKEN, sameTokens),
@@ -83,6 +85,12 @@ public final class StoreCopyCache {
     public List<RowProblem> rowProblems() {
         var newest = cached;
         return newest == null ? List.of() : newest.copy.problems();
+    }
+
+    /// The [StoreCopy#enrolledKeys] of the newest copy.
+    public Map<String, String> enrolledKeys() {
+        var newest = cached;
+        return newest == null ? Map.of() : newest.copy.enrolledKeys();
     }
 
     /// The last copy that was read from this store; null if there is none.

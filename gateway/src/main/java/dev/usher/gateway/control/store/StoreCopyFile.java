@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,7 @@ public final class StoreCopyFile {
         var enrolled = new JsonObject();
         copy.enrolled().forEach((director, time) -> enrolled.put(director.value(), time));
         json.put("enrolled", enrolled);
+        json.put("enrolled_keys", new JsonObject(new TreeMap<String, Object>(copy.enrolledKeys())));
         var folder = file.path().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
@@ -187,6 +189,7 @@ public final class StoreCopyFile {
     private static StoreCopy copy(JsonObject json) {
         var counters = json.getJsonArray("versions");
         var enrolled = json.getJsonObject("enrolled", new JsonObject());
+        var keys = json.getJsonObject("enrolled_keys", new JsonObject());
         var reader = new TolerantRowReader();
         return new StoreCopy(
                 rows(json, RowFormat.DIRECTOR, reader),
@@ -197,6 +200,7 @@ public final class StoreCopyFile {
                 rows(json, RowFormat.DRAIN, reader),
                 rows(json, RowFormat.ASSIGNMENT, reader),
                 enrolled.fieldNames().stream().collect(Collectors.toMap(DirectorName::new, enrolled::getLong)),
+                keys.fieldNames().stream().collect(Collectors.toMap(name -> name, keys::getString)),
                 reader.problems(),
                 new StoreChangeCounters(
                         counters.getLong(0),

@@ -401,6 +401,11 @@ public final class MemoryStore implements Store {
         }
 
         @Override
+        public Map<String, String> enrolledKeys() {
+            return Map.of();
+        }
+
+        @Override
         public Map<DirectorName, Long> enrolledDirectors() {
             return Map.of();
         }

@@ -36,6 +36,7 @@ final class RecordingSidecar implements ControlChannelClientListener, AutoClosea
     final List<SidecarIdentity> identities = new CopyOnWriteArrayList<>();
     final Map<String, Welcome> connected = new ConcurrentHashMap<>();
     final AtomicInteger welcomes = new AtomicInteger();
+    final AtomicInteger keyRefusals = new AtomicInteger();
     final List<Directive> directives = new CopyOnWriteArrayList<>();
     final List<Heartbeat> heartbeats = new CopyOnWriteArrayList<>();
     final List<String> goodbyes = new CopyOnWriteArrayList<>();
@@ -146,6 +147,11 @@ final class RecordingSidecar implements ControlChannelClientListener, AutoClosea
     @Override
     public void onDisconnected(String gateway) {
         connected.remove(gateway);
+    }
+
+    @Override
+    public void onKeyRefused() {
+        keyRefusals.incrementAndGet();
     }
 
     @Override

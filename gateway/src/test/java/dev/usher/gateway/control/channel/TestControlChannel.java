@@ -7,6 +7,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.Store;
+import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
@@ -50,6 +51,7 @@ final class TestControlChannel implements AutoCloseable {
     private final Map<DirectorName, DirectorTrafficForSidecar> traffic = new ConcurrentHashMap<>();
     private final GatewayConfiguration configuration;
     private final SqlStore store;
+    private final StoreCopyCache storeCopy;
     private @Nullable ControlChannelServer server;
     private final int port = FreePorts.reserveConsecutive(1);
     private int streams = ControlConcurrencyLimit.STREAMS_MAX;
@@ -62,6 +64,7 @@ final class TestControlChannel implements AutoCloseable {
     private TestControlChannel(Path folder, SqlStore store, String name, String clusters, Ticker clock) {
         this.clock = clock;
         this.store = store;
+        this.storeCopy = new StoreCopyCache(store, Ticker.system());
         this.certificate = CERTIFICATES.issue(folder, name, "127.0.0.1");
         this.configuration = GatewayConfiguration.parse("gateway.yaml", yaml(name, clusters), folder, _ -> null)
                 .value();
@@ -163,6 +166,7 @@ final class TestControlChannel implements AutoCloseable {
         var dependencies = new ControlChannelDependencies(
                 configuration.gateway().name(),
                 authority,
+                storeCopy,
                 clusterStates,
                 ServedClusters.declared(configuration.clusters(), Set.of()),
                 drainTargets,
@@ -174,6 +178,11 @@ final class TestControlChannel implements AutoCloseable {
         } catch (IOException | GeneralSecurityException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /// Does what a gateway does after each change of its store.
+    void readStore() {
+        storeCopy.updateFromStore(store.read(storeCopy::readAllRows).join());
     }
 
     void stop() {

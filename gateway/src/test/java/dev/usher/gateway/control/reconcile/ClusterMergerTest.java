@@ -180,6 +180,7 @@ class ClusterMergerTest {
                 List.of(),
                 List.of(new SidecarAssignmentRow(new DirectorName("d-1"), STORED, 2, ""), understood),
                 Map.of(),
+                Map.of(),
                 List.of(new RowProblem("cluster", STORED.value(), "no JSON")),
                 StoreChangeCounters.NONE,
                 1);

@@ -34,6 +34,7 @@ import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -68,7 +69,10 @@ class ConfigurationReconcilerIT {
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final ClusterStateTracker clusterStates = new ClusterStateTracker(List.of(), ticker);
     private final RosterWatcherRegistry rosterWatchers = new RosterWatcherRegistry(
-            _ -> new SidecarToSidecarEncryption.Plaintext(), ticker, clusterStates::updateRoster);
+            _ -> new SidecarToSidecarEncryption.Plaintext(),
+            () -> EnrolledKeys.UNKNOWN,
+            ticker,
+            clusterStates::updateRoster);
     private final List<ServedClusters> served = new CopyOnWriteArrayList<>();
     private final List<ServedClusters> rejected = new CopyOnWriteArrayList<>();
     private final AtomicInteger published = new AtomicInteger();

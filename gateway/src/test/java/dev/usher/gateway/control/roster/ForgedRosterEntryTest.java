@@ -9,6 +9,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.RosterEntryVerifier;
 import dev.usher.membership.mesh.TestMeshAuthority;
+import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.RosterEntryCodec;
 import dev.usher.membership.protocol.RosterProtocol;
 import dev.usher.membership.protocol.proto.DirectorReport;
@@ -213,6 +214,48 @@ class ForgedRosterEntryTest {
         assertThat(entry(sharedKeyEntries).state()).isEqualTo(DirectorRosterEntry.State.HEALTHY);
         assertThat(sharedKeyEntries.rejections.total(RosterRejectionReason.UNTRUSTED))
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aReplacedKeyCountsForNothingWhateverItsReportClaims() {
+        var successor = authority.director(CLUSTER, "director-1");
+        var digest = EnrolledKeys.digest(successor.chain().getFirst().getPublicKey());
+
+        entries.applyKeys(
+                enrolled(EnrolledKeys.digest(ownKeys.chain().getFirst().getPublicKey()), true));
+        update(sign(ownKeys, report("a", 9, DirectorState.UNHEALTHY)));
+        assertThat(entries.countPresent(MEMBERS)).isEqualTo(2);
+
+        entries.applyKeys(enrolled(digest, true));
+        update(sign(
+                ownKeys,
+                report("a", 10, DirectorState.UNHEALTHY).toBuilder()
+                        .setEnrolledKey(digest)
+                        .build()));
+        assertThat(entries.latest(MEMBERS)).isEmpty();
+        assertThat(entries.countPresent(MEMBERS)).isOne();
+        assertThat(entries.rejections.total(RosterRejectionReason.REPLACED)).isOne();
+
+        update(sign(successor, report("a", 1, DirectorState.HEALTHY)));
+        assertThat(entries.countPresent(MEMBERS)).isEqualTo(2);
+    }
+
+    @Test
+    void withTheOperatorsCertificatesTheKeyInTheReportDecides() {
+        entries.applyKeys(enrolled("new", false));
+
+        update(sign(ownKeys, report("a", 9, DirectorState.HEALTHY)));
+        update(sign(
+                ownKeys,
+                report("a", 10, DirectorState.UNHEALTHY).toBuilder()
+                        .setEnrolledKey("old")
+                        .build()));
+
+        assertRejected(RosterRejectionReason.REPLACED);
+    }
+
+    private static RosterKeys enrolled(String digest, boolean certified) {
+        return new RosterKeys(() -> new EnrolledKeys(Map.of("director-1", digest)), certified);
     }
 
     private void update(byte[] value) {

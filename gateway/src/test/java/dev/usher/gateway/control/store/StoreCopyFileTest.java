@@ -242,6 +242,7 @@ class StoreCopyFileTest {
                         new SidecarAssignmentRow(new DirectorName("d-2"), null, 8, ""),
                         new SidecarAssignmentRow(new DirectorName("d-3"), EAST, 9, "sha256:1")),
                 Map.of(),
+                Map.of(),
                 List.of(),
                 new StoreChangeCounters(1, 2, 3, 4, 5, 0, 6),
                 14);

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -328,6 +329,14 @@ class SqlReadTransaction implements ReadTransaction {
                         row.publicKeyDigest() != null && !EnrolmentRow.NO_PUBLIC_KEY.equals(row.publicKeyDigest()))
                 .filter(row -> NameSyntax.isValid(row.director()))
                 .collect(Collectors.toMap(row -> new DirectorName(row.director()), row -> row.keyUsedEpochMillis()));
+    }
+
+    @Override
+    public final Map<String, String> enrolledKeys() {
+        return all(RowFormat.ENROLMENT).stream()
+                .filter(row -> row.publicKeyDigest() != null)
+                .collect(
+                        Collectors.toMap(EnrolmentRow::director, row -> Objects.requireNonNull(row.publicKeyDigest())));
     }
 
     @Override

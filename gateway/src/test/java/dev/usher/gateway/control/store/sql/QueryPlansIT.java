@@ -189,6 +189,7 @@ class QueryPlansIT {
 
     private static int readAllRows(ReadTransaction records) {
         records.enrolledDirectors();
+        records.enrolledKeys();
         var director = new DirectorName("a");
         var cluster = new ClusterName("west");
         records.directors();

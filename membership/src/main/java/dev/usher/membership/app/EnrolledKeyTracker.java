@@ -1,0 +1,100 @@
+package dev.usher.membership.app;
+
+import dev.usher.foundation.files.DurableFile;
+import dev.usher.membership.protocol.EnrolledKeys;
+import dev.usher.membership.protocol.proto.Heartbeat;
+import dev.usher.membership.protocol.proto.MemberKeys;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/// What the gateways say about keys: which ones the other members must have, and whether they refuse this sidecar's.
+///
+/// The members' keys are kept in a file, for a start while no gateway can read its store. *Confined to the event loop,
+/// except [#memberKeys] and the write.*
+final class EnrolledKeyTracker {
+    private static final System.Logger LOG = System.getLogger(EnrolledKeyTracker.class.getName());
+
+    private final DurableFile file;
+    private final Executor writer;
+
+    /// The configured gateways that are connected, each with whether it may send keys.
+    private final Map<String, Boolean> sendsKeys = new HashMap<>();
+
+    private volatile EnrolledKeys memberKeys = EnrolledKeys.UNKNOWN;
+    private boolean refused;
+
+    /// @param writer runs tasks that block
+    EnrolledKeyTracker(Path folder, Executor writer) {
+        this.file = new DurableFile(folder.resolve("member-keys"));
+        this.writer = writer;
+        try {
+            var bytes = file.read();
+            if (bytes != null) {
+                memberKeys = new EnrolledKeys(MemberKeys.parseFrom(bytes).getDigestsMap());
+            }
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "{0}: not read: {1}; a gateway will send the keys again", file.path(), e);
+        }
+    }
+
+    EnrolledKeys memberKeys() {
+        return memberKeys;
+    }
+
+    boolean isOwnKeyRefused() {
+        return refused;
+    }
+
+    void onConnected(String gateway) {
+        sendsKeys.put(gateway, true);
+        refused = false;
+    }
+
+    void onDisconnected(String gateway) {
+        sendsKeys.remove(gateway);
+    }
+
+    /// A gateway that is cut from its store also refuses the successor, so any gateway that accepts the key wins.
+    void onOwnKeyRefused() {
+        if (!refused && sendsKeys.isEmpty()) {
+            refused = true;
+            LOG.log(
+                    Level.ERROR,
+                    "this sidecar stays out of its cluster, as its key is not the one that enrolled last."
+                            + " If this machine was replaced, stop its sidecar for good. Otherwise give it a new"
+                            + " enrolment_key from usher enrolment-key, and restart it.");
+        }
+    }
+
+    void onHeartbeat(String gateway, Heartbeat heartbeat) {
+        sendsKeys.put(gateway, heartbeat.hasMemberKeys());
+        if (heartbeat.getMemberKeys().getCurrent()) {
+            use(new EnrolledKeys(heartbeat.getMemberKeys().getDigestsMap()));
+        } else if (!sendsKeys.containsValue(true)) {
+            // Gateways of earlier releases enrol successors without telling, whom the old keys would keep out.
+            use(EnrolledKeys.UNKNOWN);
+        }
+    }
+
+    private void use(EnrolledKeys next) {
+        if (!next.equals(memberKeys)) {
+            memberKeys = next;
+            writer.execute(this::write);
+        }
+    }
+
+    private synchronized void write() {
+        try {
+            file.write(MemberKeys.newBuilder()
+                    .putAllDigests(memberKeys.digests())
+                    .build()
+                    .toByteArray());
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "{0}: not written: {1}; the keys hold until this sidecar ends", file.path(), e);
+        }
+    }
+}
