@@ -496,6 +496,21 @@ tests:
               runbook_url: docs/operate/runbooks.md#usherquorumlost
       - {eval_time: 14m, alertname: UsherSidecarDisconnected, exp_alerts: []}
 
+  - name: a machine is cloned, and the clone is stopped
+    interval: 1m
+    input_series:
+      - {series: 'usher_sidecar_duplicated{instance="a", director="d1", addresses="10.0.0.1 and 10.0.0.2"}', values: 1x5 stale}
+      - {series: 'usher_sidecar_duplicated{instance="a"}', values: '_x6 0x10'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: UsherSidecarDuplicated
+        exp_alerts:
+          - exp_labels: {severity: warning, director: d1, addresses: 10.0.0.1 and 10.0.0.2}
+            exp_annotations:
+              summary: "The sidecars at 10.0.0.1 and 10.0.0.2 share the key of d1."
+              runbook_url: docs/operate/runbooks.md#ushersidecarduplicated
+      - {eval_time: 14m, alertname: UsherSidecarDuplicated, exp_alerts: []}
+
   - name: the store restarts, and later stays away
     interval: 1m
     input_series:

@@ -357,6 +357,16 @@ groups:
             The sidecar of {{ $labels.director }} in {{ $labels.cluster }} is not connected to {{ $value }} of the gateways.
           runbook_url: docs/operate/runbooks.md#ushersidecardisconnected
 
+      - alert: UsherSidecarDuplicated
+        expr: count by (director, addresses) (usher_sidecar_duplicated == 1)
+        for: 2m
+        keep_firing_for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The sidecars at {{ $labels.addresses }} share the key of {{ $labels.director }}.
+          runbook_url: docs/operate/runbooks.md#ushersidecarduplicated
+
       - alert: UsherStoreUnreachable
         expr: count(usher_store_reachable == 0)
         for: 3m

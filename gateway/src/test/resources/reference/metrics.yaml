@@ -101,6 +101,7 @@ metrics:
   usher_route_unknown_cluster: This gauge is 1 for each cluster that the routes of a listener name and that does not exist.
   usher_shedding_load: This gauge is 1 while the gateway is overloaded and refuses a part of its traffic, and otherwise 0.
   usher_sidecar_certificate_not_after_seconds: The time at which the certificate expires that a sidecar last showed to this gateway or got from it, in seconds since the epoch.
+  usher_sidecar_duplicated: This gauge is 1 for each Director whose key several sidecars use at the same time. Without any, it is 0 and its labels are empty.
   usher_spans_total: The number of sampled spans of requests, by whether they were exported, could not be exported, or were dropped from a full queue.
   usher_store_copy_age_seconds: The time since the gateway last confirmed that the data it uses is that of the store. It grows while the store is unreachable.
   usher_store_reachable: This gauge is 1 if the store answers and takes writes, and otherwise 0.
@@ -125,6 +126,7 @@ metrics:
   usher_unclean_end_messages: About how many messages the process before this one had only in memory, if it ended uncleanly, and otherwise 0.
   usher_unclean_end_timestamp_seconds: When the process before this one was last alive, in seconds since the epoch, if it ended uncleanly, and otherwise 0.
 labels:
+  addresses: The addresses from which sidecars with one key connect.
   answer: The status with which a Director has refused messages, or a [cause code](causes.md).
   area: Whether a memory pool belongs to the `heap` or is `nonheap`.
   cause: Why a Director is down, in one word such as `timeout`, `ejected` or `sidecar_check`. It is empty in other conditions.

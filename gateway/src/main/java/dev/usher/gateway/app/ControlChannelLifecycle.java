@@ -159,6 +159,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
             return false;
         }
         var name = configuration.gateway().name();
+        var stored = Objects.requireNonNull(storeComponents);
         try {
             // No sidecar may connect before it is known which cluster it belongs to.
             channel = new ControlChannelServer(
@@ -166,7 +167,8 @@ final class ControlChannelLifecycle implements AutoCloseable {
                     new ControlChannelDependencies(
                             name,
                             signer,
-                            Objects.requireNonNull(storeComponents).copyCache(),
+                            stored.copyCache(),
+                            stored.sharedStore() ? stored.store() : null,
                             clusterStates,
                             servedClusters,
                             drainTargets,

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,6 +101,55 @@ class ManagedClusterIT {
                             && Objects.requireNonNull(gateway.adminApi().metric(ROSTER_AGE)) >= 2);
             assertThat(roster(gateway).getInteger("members")).isPositive();
         }
+    }
+
+    @Test
+    void aCloneGivesAWarningUntilOneMachineEnrolsAgainAndTheOtherIsRefused() throws IOException {
+        try (var gateway = gateway("http", 1, 2, 3)) {
+            enrol(gateway, 1, 2, 3);
+            awaitCluster(gateway, "three members joined", 3, 1);
+
+            try (var clone = startClone("director-1")) {
+                var warning = "sidecars at 127.0.0.1 and 127.0.0.1 share the key of director-1";
+                Eventually.holds(
+                        "the finding",
+                        LIMIT,
+                        () -> gateway.adminApi().get("/api/v1/overview").body().contains(warning));
+                assertThat(cluster(gateway).getJsonObject("condition").getString("reason"))
+                        .contains(warning);
+                assertThat(gateway.adminApi().get("/metrics").body()).contains("addresses=\"127.0.0.1 and 127.0.0.1\"");
+
+                Objects.requireNonNull(sidecars.remove(1)).kill();
+                Eventually.holds(
+                        "the clone has joined", LIMIT, () -> clone.output().contains("3 of 3 present"));
+                enrol(gateway, 1);
+
+                Eventually.holds(
+                        "the clone is refused", LIMIT, () -> clone.output().contains("stays out of its cluster"));
+                var successor = Objects.requireNonNull(sidecars.get(1));
+                Eventually.holds(
+                        "the new key has joined",
+                        LIMIT,
+                        () -> successor.output().matches("(?s).*has a new key.*3 of 3 present.*"));
+                awaitCluster(gateway, "the cluster is whole", 3, 1);
+                assertThat(cluster(gateway).encode()).doesNotContain(warning);
+            }
+        }
+    }
+
+    private JavaProcess startClone(String director) throws IOException {
+        var copy = folder.resolve("clone");
+        var data = "data/" + director;
+        Files.createDirectories(copy.resolve(data));
+        for (var file : List.of("control.crt", director + ".yaml", data + "/identity.pem", data + "/state")) {
+            Files.copy(folder.resolve(file), copy.resolve(file));
+        }
+        return JavaProcess.start(
+                copy.resolve("log"),
+                JavaProcess.SMALL_JVM_FLAGS,
+                Usher.class,
+                "sidecar",
+                copy.resolve(director + ".yaml").toString());
     }
 
     /// A process without TLS listens on a sidecar's coordination port, and the gateway counts the

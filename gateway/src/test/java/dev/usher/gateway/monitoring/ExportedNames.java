@@ -64,6 +64,7 @@ final class ExportedNames {
         Stream.of(RejectionCause.values()).forEach(each -> add("usher_findings", "code", each.code()));
         add("usher_findings", "code", Trouble.STATUS + 429);
         add("usher_director_condition", "cause", "timeout");
+        Stream.of("director", "addresses").forEach(label -> add("usher_sidecar_duplicated", label, "any"));
         Stream.of("device", "director", "answer").forEach(label -> add("usher_spool_setting_aside", label, "403"));
     }
 

@@ -13,6 +13,7 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,6 +46,7 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
     private final SidecarIdentityFile identityFile;
     private final List<ControlStreamClient> streams;
     private final Timers.ScheduledTask tick;
+    private final long process = new SecureRandom().nextLong(1, Long.MAX_VALUE);
     private final Queue<ControlStreamClient> waitingToEnrol = new ArrayDeque<>();
 
     private volatile @Nullable SidecarIdentity identity;
@@ -107,7 +109,7 @@ public final class GrpcControlChannelClient implements ControlChannelClient {
         post(() -> {
             boolean isFirst = !hasStatus();
             boolean statusChanged = !next.getStatus().equals(hello.getStatus());
-            hello = next;
+            hello = next.toBuilder().setProcess(process).build();
             if (isFirst) {
                 streams.forEach(ControlStreamClient::connect);
             } else if (statusChanged) {

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.SidecarDrainTargets;
+import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.Vertx;
@@ -11,9 +12,11 @@ import io.vertx.core.VertxOptions;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// What the control channel needs from the rest of the gateway.
 ///
+/// @param sharedStore null unless other gateways can use it too
 /// @param servedClusters those of the start; later ones come by [ControlChannelServer#updateServedClusters]
 /// @param directorTraffic current traffic of each Director in the data plane; called a few times each
 /// second
@@ -22,6 +25,7 @@ public record ControlChannelDependencies(
         String gatewayName,
         CertificateAuthority authority,
         StoreCopyCache storeCopy,
+        @Nullable Store sharedStore,
         ClusterStateTracker clusterStates,
         ServedClusters servedClusters,
         SidecarDrainTargets drainTargets,

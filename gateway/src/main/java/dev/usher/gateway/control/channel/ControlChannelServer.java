@@ -92,7 +92,7 @@ public final class ControlChannelServer {
                         .setInternalBlockingPoolSize(1));
         var context = vertx.getOrCreateContext();
         this.eventLoop = task -> context.runOnContext(_ -> task.run());
-        this.streamHandler = new ControlStreamHandler(vertx, dependencies, configurations, streamsMax);
+        this.streamHandler = new ControlStreamHandler(vertx, eventLoop, dependencies, configurations, streamsMax);
         var enrolmentHandler =
                 new EnrolmentHandler(vertx, authority, streamHandler::configurations, dependencies.ticker());
         var options = new GrpcServerOptions()

@@ -8,6 +8,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DrainResult;
 import dev.usher.gateway.control.cluster.HoldReason;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.protocol.UpdateStepRules;
@@ -26,6 +27,7 @@ import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /// Handles the control streams of all sidecars: authorises them, passes their status on, and sends them
@@ -68,6 +71,8 @@ final class ControlStreamHandler {
     private final PendingDirectives pendingDirectives;
     private final ConfigurationSender configurationSender;
     private final EnrolledKeyCheck keyCheck;
+    private final SightingExchange sightings;
+    private final SupersededStreams superseded = new SupersededStreams();
     private final ControlConcurrencyLimit streamLimit;
 
     /// For callers without a certificate, as anybody can be one.
@@ -85,6 +90,7 @@ final class ControlStreamHandler {
 
     ControlStreamHandler(
             Vertx vertx,
+            Executor eventLoop,
             ControlChannelDependencies dependencies,
             SidecarConfigurations configurations,
             int streamsMax) {
@@ -97,6 +103,8 @@ final class ControlStreamHandler {
         this.configurationSender =
                 new ConfigurationSender((director, action) -> sendDirective(director, action, CONFIGURE_VALIDITY));
         this.keyCheck = new EnrolledKeyCheck(vertx, authority, dependencies.storeCopy());
+        var self = GatewayInstance.of(dependencies.gatewayName(), new SecureRandom());
+        this.sightings = new SightingExchange(self, dependencies.sharedStore(), eventLoop, dependencies.ticker());
         this.streamLimit = new ControlConcurrencyLimit("streams", streamsMax);
         this.rejectionLog = new LogThrottle(dependencies.ticker());
         this.epoch = authority.epoch();
@@ -181,12 +189,14 @@ final class ControlStreamHandler {
         var previous = authorisedStreams.get(director);
         if (previous != null && previous.isNewerThan(stream)) {
             // The decisions on two Hellos may end in any order.
-            stream.endWithGoodbye("replaced by a newer stream");
+            stream.endWithGoodbye(SupersededStreams.REPLACED);
             return;
         }
         authorisedStreams.put(director, stream);
         if (previous != null) {
-            previous.endWithGoodbye("replaced by a newer stream");
+            var address = stream.peer().address();
+            superseded.supersede(
+                    previous, new SidecarSighting(director, stream.keyDigest(), hello.getProcess(), address));
         }
         stream.onAuthorised(director, hello, drainReconciler(director));
         authority.recordSidecarCertificate(
@@ -227,8 +237,18 @@ final class ControlStreamHandler {
                 : Directive.newBuilder().setUndrain(Undrain.getDefaultInstance());
     }
 
+    /// Whether it is the stream that speaks for its Director.
+    boolean isNewest(SidecarControlStream stream) {
+        return stream.equals(authorisedStreams.get(stream.director()));
+    }
+
+    /// The addresses of the sidecars that have its key, or empty. A second stream here counts before it is confirmed.
+    String duplicates(SidecarControlStream stream) {
+        return clusterStates.duplicateSidecars().getOrDefault(stream.director(), superseded.addressesWith(stream));
+    }
+
     void onStatus(SidecarControlStream stream) {
-        if (stream.isEnded()) {
+        if (stream.isEnded() || !isNewest(stream)) {
             // A write can end a stream while it is being accepted. Nothing would remove its report again.
             return;
         }
@@ -241,7 +261,9 @@ final class ControlStreamHandler {
                         status.getConfigRevision(),
                         status.getPresent(),
                         status.getConfigured(),
-                        SidecarUpdateStatusFilter.limited(status),
+                        SidecarUpdateStatusFilter.limited(status).toBuilder()
+                                .setDuplicates(duplicates(stream))
+                                .build(),
                         now()));
         raiseEpochIfBelow(stream, status.getHighestEpoch());
         configureIfOutdated(stream);
@@ -267,7 +289,7 @@ final class ControlStreamHandler {
     }
 
     void onShutdownNotice(SidecarControlStream stream, ShutdownNotice notice) {
-        if (!notice.getDrain()) {
+        if (!notice.getDrain() || !isNewest(stream)) {
             stream.endWithGoodbye("sidecar shut down");
             return;
         }
@@ -374,6 +396,9 @@ final class ControlStreamHandler {
         if (stream.isAuthorised() && authorisedStreams.remove(stream.director(), stream)) {
             clusterStates.removeSidecarReport(stream.director());
             LOG.log(Level.INFO, "sidecar of {0} disconnected", stream);
+            superseded.endAll(stream.director());
+        } else if (stream.isAuthorised()) {
+            superseded.remove(stream);
         }
     }
 
@@ -384,6 +409,10 @@ final class ControlStreamHandler {
                 : dependencies.directorTraffic().get();
         List.copyOf(streams).forEach(stream -> stream.check(traffic));
         List.copyOf(authorisedStreams.values()).forEach(keyCheck::endIfReplaced);
+        clusterStates.setDuplicateSidecars(sightings.tick(() -> streams.stream()
+                .filter(SidecarControlStream::isAuthorised)
+                .map(SidecarControlStream::sighting)
+                .collect(Collectors.toUnmodifiableSet())));
         pendingDirectives.expire();
         endExpiredShutdownDrains();
     }

@@ -9,6 +9,7 @@ import dev.usher.membership.protocol.proto.Goodbye;
 import dev.usher.membership.protocol.proto.Heartbeat;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.Update;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.lang.System.Logger.Level;
@@ -62,6 +63,7 @@ final class SidecarControlStream {
     private @Nullable SidecarDrainReconciler drainReconciler;
     private Status status = Status.getDefaultInstance();
     private boolean isManaged;
+    private long process;
     private long lastMessageNanos;
     private long lastHeartbeatNanos;
 
@@ -143,6 +145,7 @@ final class SidecarControlStream {
         drainReconciler = reconciler;
         status = hello.getStatus();
         isManaged = hello.getManaged();
+        process = hello.getProcess();
         lastMessageNanos = handler.now();
         call.resume();
     }
@@ -156,6 +159,11 @@ final class SidecarControlStream {
     }
 
     void sendDirective(Directive directive) {
+        if (directive.getUpdate().getOrder() == Update.Order.INSTALL
+                && !handler.duplicates(this).isEmpty()) {
+            // The order may be older than the second sidecar.
+            return;
+        }
         if (directive.hasDrain() || directive.hasUndrain()) {
             Objects.requireNonNull(drainReconciler).onSent(directive.hasDrain());
         }
@@ -169,7 +177,9 @@ final class SidecarControlStream {
             LOG.log(Level.WARNING, "{0}: no message for {1} ms, closing the connection", this, limit / 1_000_000);
             closeConnection();
         } else if (director != null) {
-            Objects.requireNonNull(drainReconciler).check(status, handler.now());
+            if (handler.isNewest(this)) {
+                Objects.requireNonNull(drainReconciler).check(status, handler.now());
+            }
             sendHeartbeatIfDue(traffic.getOrDefault(director, DirectorTrafficForSidecar.NONE));
         }
     }
@@ -261,6 +271,10 @@ final class SidecarControlStream {
 
     PublicKey publicKey() {
         return Objects.requireNonNull(peer.publicKey());
+    }
+
+    SidecarSighting sighting() {
+        return new SidecarSighting(director(), keyDigest, process, peer.address());
     }
 
     String keyDigest() {

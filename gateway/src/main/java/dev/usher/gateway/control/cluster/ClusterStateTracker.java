@@ -156,6 +156,15 @@ public final class ClusterStateTracker {
         sidecars.removeReport(director);
     }
 
+    public void setDuplicateSidecars(Map<DirectorName, String> addresses) {
+        sidecars.setDuplicates(addresses);
+    }
+
+    /// The Directors whose key several sidecars use, at any gateways, each with their addresses as a text.
+    public Map<DirectorName, String> duplicateSidecars() {
+        return sidecars.duplicates();
+    }
+
     /// Sets the configuration revision that the sidecars of a managed cluster should run.
     public void setTargetRevision(ClusterName cluster, long revision) {
         times.onTargetRevision(cluster, revision);

@@ -20,6 +20,7 @@ final class LatestSidecarReports {
     private final Map<DirectorName, SidecarStatusReport> reports = new ConcurrentHashMap<>();
     private final Map<ClusterName, Long> targetRevisions = new ConcurrentHashMap<>();
     private final Map<ClusterName, ClusterUpdateStatus> updateStatuses = new ConcurrentHashMap<>();
+    private volatile Map<DirectorName, String> duplicates = Map.of();
     private volatile boolean channelOpen;
 
     void channelOpened() {
@@ -37,6 +38,14 @@ final class LatestSidecarReports {
 
     void removeReport(DirectorName director) {
         reports.remove(director);
+    }
+
+    void setDuplicates(Map<DirectorName, String> addresses) {
+        duplicates = Map.copyOf(addresses);
+    }
+
+    Map<DirectorName, String> duplicates() {
+        return duplicates;
     }
 
     void setTargetRevision(ClusterName cluster, long revision) {

@@ -41,6 +41,7 @@ public record Condition(
         UPDATE_FAILED,
         ROLLED_BACK,
         OUTDATED_CONFIGURATION,
+        DUPLICATE_SIDECAR,
         CERTIFICATE_EXPIRING,
         TOKEN_EXPIRING,
         NO_VALID_TOKEN,

@@ -43,6 +43,7 @@ public final class InventoryConditions {
     private final Map<DirectorName, Condition> directors = new HashMap<>();
     private final Map<DirectorName, DirectorStatus> statuses = new HashMap<>();
     private final Map<DirectorName, Long> enrolled;
+    private final Map<DirectorName, String> duplicateSidecars;
     private final ClusterTransitionTimes times;
     private final long now;
     private final DirectorInventory inventory;
@@ -94,6 +95,8 @@ public final class InventoryConditions {
         directors.replaceAll(
                 (name, condition) -> FailedRequestsRule.apply(condition, traffic.history.director(name.value())));
         VerdictRule.apply(clusters, traffic.findings);
+        this.duplicateSidecars = tracker.duplicateSidecars();
+        inventory.directors().forEach(this::warnOfDuplicateSidecars);
         if (previous != null) {
             clusters.replaceAll((name, condition) -> condition.following(previous.clusters.get(name), now));
             directors.replaceAll((name, condition) -> condition.following(previous.directors.get(name), now));
@@ -132,6 +135,24 @@ public final class InventoryConditions {
 
     public Map<DirectorName, Condition> directors() {
         return Collections.unmodifiableMap(directors);
+    }
+
+    /// See [ClusterStateTracker#duplicateSidecars].
+    public Map<DirectorName, String> duplicateSidecars() {
+        return duplicateSidecars;
+    }
+
+    private void warnOfDuplicateSidecars(InventoryDirector director) {
+        var addresses = duplicateSidecars.get(director.name());
+        if (addresses == null) {
+            return;
+        }
+        directors.computeIfPresent(director.name(), (name, own) -> DuplicateSidecarRule.apply(own, name, addresses));
+        var view = director.view();
+        if (view != null) {
+            clusters.computeIfPresent(
+                    view.cluster(), (_, own) -> DuplicateSidecarRule.apply(own, director.name(), addresses));
+        }
     }
 
     private void addCluster(InventoryCluster cluster, CredentialExpiry expiry) {

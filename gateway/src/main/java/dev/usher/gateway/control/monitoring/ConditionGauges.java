@@ -9,6 +9,7 @@ import dev.usher.gateway.core.status.GaugeWriter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,15 @@ public final class ConditionGauges {
     public static void write(InventoryConditions conditions, Collection<DirectorStatus> statuses, GaugeWriter out) {
         writeClusters(conditions, out);
         writeDirectors(conditions, statuses, out);
+        writeDuplicateSidecars(conditions.duplicateSidecars(), out);
+    }
+
+    private static void writeDuplicateSidecars(Map<DirectorName, String> duplicates, GaugeWriter out) {
+        var gauge = out.gauge("usher_sidecar_duplicated", "1 for a Director whose key several sidecars use.");
+        duplicates.forEach((director, addresses) -> gauge.add(1, "director", director.value(), "addresses", addresses));
+        if (duplicates.isEmpty()) {
+            gauge.add(0, "director", "", "addresses", "");
+        }
     }
 
     private static void writeClusters(InventoryConditions conditions, GaugeWriter out) {

@@ -4,14 +4,18 @@ import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.FigureFormat;
 import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Notes what harms no traffic yet: a rejected reload, and tokens in use and certificates that expire soon.
-/// *Thread-safe:* synchronized.
+/// Notes what harms no traffic yet: sidecars that share a key, a rejected reload, and tokens in use and certificates
+/// that expire soon. *Thread-safe:* synchronized.
 public final class UpkeepFindings {
     /// A look at the expiries reads every token and parses certificates, so most verdicts reuse the last one.
     private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -47,9 +51,34 @@ public final class UpkeepFindings {
             expiries = findExpiries(api.ticker().epochMillis());
         }
         var problem = api.gatewayInfo().configuration().get().reloadProblem();
-        return problem == null
-                ? expiries
-                : Stream.concat(Stream.of(ofReload(problem)), expiries.stream()).toList();
+        var findings = new ArrayList<Finding>();
+        api.clusterStates()
+                .duplicateSidecars()
+                .forEach((director, addresses) -> findings.add(ofDuplicateSidecars(director, addresses)));
+        if (problem != null) {
+            findings.add(ofReload(problem));
+        }
+        findings.addAll(expiries);
+        return List.copyOf(findings);
+    }
+
+    private Finding ofDuplicateSidecars(DirectorName director, String addresses) {
+        var clusters = api.clusterStates().settings().stream()
+                .filter(cluster -> cluster.directorNames().contains(director))
+                .map(ClusterSettings::name)
+                .toList();
+        return new Finding(
+                Finding.State.UPKEEP,
+                Finding.Severity.WARNING,
+                new Finding.Subject(null, clusters, "duplicate_sidecar", null, director),
+                new Finding.Words(
+                        "the sidecars at " + addresses + " share the key of " + director,
+                        "rollouts wait",
+                        "Stop the wrong one, or enrol the right one again with usher enrolment-key " + director
+                                + " --setup."),
+                0,
+                TrafficUnit.MESSAGES,
+                null);
     }
 
     private List<Finding> findExpiries(long now) {

@@ -50,7 +50,7 @@ public record Finding(
         DIRECTORS_OUT,
         /// A gateway on the store gives no current figures.
         STALE,
-        /// A reload was rejected, or a token or a certificate expires soon.
+        /// Sidecars share a key, a reload was rejected, or a token or a certificate expires soon.
         UPKEEP,
         /// A rate limit holds a sender back.
         SLOWED,

@@ -2214,8 +2214,8 @@ components:
         tokens_complete: {type: boolean, description: "False without CLUSTER_READ, after an import of a list, and if the activity log is too long for one search"}
     ConditionState:
       anyOf:
-        - {description: Of a Director, enum: [healthy, slow, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, disabled]}
-        - {description: Of a cluster, enum: [healthy, requests_failing, losing, refusing, holding, spooling, on_fallback, service_missing, forming, degraded, slow, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, certificate_expiring, token_expiring, no_valid_token, disabled]}
+        - {description: Of a Director, enum: [healthy, slow, connected, requests_failing, starting, down, not_connected, never_connected, draining, drained, updating, rolled_back, outdated_configuration, duplicate_sidecar, disabled]}
+        - {description: Of a cluster, enum: [healthy, requests_failing, losing, refusing, holding, spooling, on_fallback, service_missing, forming, degraded, slow, no_quorum, down, updating, update_paused, update_waiting, update_failed, outdated_configuration, duplicate_sidecar, certificate_expiring, token_expiring, no_valid_token, disabled]}
     Condition:
       type: object
       description: Whether it needs an operator, as this gateway sees it
@@ -2642,7 +2642,7 @@ components:
         seconds_until_full: {type: [integer, "null"]}
         listener: {type: [string, "null"]}
         clusters: {type: array, items: {type: string}}
-        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted or spool_faulty; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep gateway_isolated, reload_rejected, issuer_unavailable, token_expiring or certificate_expiring"}
+        code: {type: [string, "null"], description: "A cause code; `status_` and a Director's status; or receive_buffer, possibly_lost, given_up, truncated, copy_dropped, spans_rejected, records_rejected, not_split, abandoned, discarded, evicted or spool_faulty; `aside_` and one of the first two while messages are being set aside, and set_aside while any are; for upkeep duplicate_sidecar, gateway_isolated, reload_rejected, issuer_unavailable, token_expiring or certificate_expiring"}
         sender: {type: [string, "null"], description: "One that is affected; null without DEVICE_READ"}
         director: {type: [string, "null"]}
         ended: {type: boolean, description: "It happened in the last minute, and has stopped"}

@@ -3,19 +3,23 @@ package dev.usher.gateway.control.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.testkit.BreakableTcpProxy;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.membership.channel.ControlChannelClientSettings;
 import dev.usher.membership.channel.SidecarIdentity;
+import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.FromSidecar;
 import dev.usher.membership.protocol.proto.Hello;
 import dev.usher.membership.protocol.proto.Status;
+import dev.usher.membership.protocol.proto.Update;
 import io.vertx.grpc.common.GrpcStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -300,19 +304,49 @@ class SidecarStatusIT {
     }
 
     @Test
-    void aNewerStreamReplacesTheOlderOne() throws IOException {
+    void aNewerStreamReplacesTheOlderOne() {
+        try (var sidecar =
+                RecordingSidecar.of("director-1", folder, control.newEnrolmentKey("director-1"), control, control)) {
+            ConnectionFaults.await("goodbye", () -> sidecar.goodbyes.contains("replaced by a newer stream"));
+            assertThat(control.view("director-1").connected()).isTrue();
+        }
+    }
+
+    @Test
+    void aCloneCutsNobodyOffAndNeitherIsOrderedToInstall() throws IOException {
         try (var first = RecordingSidecar.of("director-1", folder, control.newEnrolmentKey("director-1"), control)) {
             first.awaitConnected(control);
             var copy = Files.createDirectories(folder.resolve("copy").resolve("director-1"));
             Files.copy(folder.resolve("director-1").resolve("identity.pem"), copy.resolve("identity.pem"));
-
             try (var second = RecordingSidecar.of("director-1", folder.resolve("copy"), null, control)) {
                 second.awaitConnected(control);
 
-                ConnectionFaults.await("goodbye", () -> first.goodbyes.contains("replaced by a newer stream"));
-                assertThat(control.view("director-1").connected()).isTrue();
+                order(Update.Order.INSTALL);
+                order(Update.Order.CANCEL);
+
+                ConnectionFaults.await("an order", () -> !second.directives.isEmpty());
+                assertThat(second.directives).extracting(Directive::getId).containsExactly("CANCEL");
+                assertThat(first.directives).isEmpty();
+                assertThat(first.goodbyes).isEmpty();
+                assertThat(Objects.requireNonNull(control.view("director-1").sidecarReport())
+                                .updateStatus()
+                                .getDuplicates())
+                        .isEqualTo("127.0.0.1 and 127.0.0.1");
             }
+            ConnectionFaults.await("the first is back", () -> first.welcomes.get() > 1);
+            order(Update.Order.INSTALL);
+            ConnectionFaults.await(
+                    "the order to install",
+                    () -> first.directives.stream()
+                            .anyMatch(each -> each.getId().equals("INSTALL")));
         }
+    }
+
+    private void order(Update.Order order) {
+        var directive = Directive.newBuilder()
+                .setId(order.name())
+                .setUpdate(Update.newBuilder().setOrder(order));
+        control.server().sendUpdate(new DirectorName("director-1"), directive.build());
     }
 
     private RecordingSidecar sidecarBehind(BreakableTcpProxy proxy) {

@@ -167,6 +167,7 @@ final class TestControlChannel implements AutoCloseable {
                 configuration.gateway().name(),
                 authority,
                 storeCopy,
+                store,
                 clusterStates,
                 ServedClusters.declared(configuration.clusters(), Set.of()),
                 drainTargets,

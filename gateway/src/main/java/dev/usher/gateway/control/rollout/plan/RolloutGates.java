@@ -24,6 +24,10 @@ class RolloutGates {
 
     /// Why `target` may not stay out of rotation. Rolling an unhealthy Director back takes nothing from the cluster.
     final @Nullable String beforeInstall(ObservedCluster cluster, ObservedDirector target, boolean rollback) {
+        var duplicates = DuplicateSidecarGate.reason(rollback ? List.of(target) : cluster.directors());
+        if (duplicates != null) {
+            return duplicates;
+        }
         if (rollback && isDown(cluster, target)) {
             return null;
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,14 @@ record RolloutPlanner(RolloutGates gates) {
         if (target == null) {
             var skipped = step.withProblem("it was removed from the cluster").enter(State.SKIPPED, now);
             return RolloutDecision.withoutOrder(rollout.withStep(skipped));
+        }
+        var duplicates = DuplicateSidecarGate.reason(List.of(target));
+        if (duplicates != null
+                && step.isDrained()
+                && rollout.isUpdating()
+                && !rollout.intent().skipped().contains(target.name())) {
+            // The step and the version that are reported may be those of the other machine.
+            return RolloutDecision.withoutOrder(rollout.waitingFor(duplicates));
         }
         return new OpenStepPlanner(gates, rollout.waitingFor(""), step, cluster, target, now).next();
     }
