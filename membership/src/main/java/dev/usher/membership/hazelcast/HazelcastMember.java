@@ -110,6 +110,7 @@ public final class HazelcastMember {
             }
             this.hazelcast = Hazelcast.newHazelcastInstance(config);
             started = hazelcast;
+            LostMasterRepair.apply(hazelcast);
             this.roster = hazelcast.getMap(RosterConstants.MAP_NAME);
         } catch (RuntimeException e) {
             if (started != null) {

@@ -1,9 +1,12 @@
 package dev.usher.membership.hazelcast;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.hazelcast.cluster.Address;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.membership.config.SidecarClusterSettings;
@@ -51,13 +54,39 @@ class AbandonedJoinIT {
         }
     }
 
+    @Test
+    void aMemberWhoseJoinSucceededAsItsRoundEndedGetsItsMasterBack() {
+        int port = FreePorts.reserveConsecutive(4);
+        var first = new SidecarConfigDirectorEntry("late-1", "127.0.0.1", port, Map.of());
+        var second = new SidecarConfigDirectorEntry("late-2", "127.0.0.1", port + 2, Map.of());
+        var master = startAlone(first);
+        var member = start(second, List.of(first, second));
+        try {
+            Eventually.holds("both are in one cluster", LIMIT, () -> size(member) == 2);
+            var cluster = (ClusterServiceImpl) member.getCluster();
+            cluster.setMasterAddressToJoin(null);
+            assertThat(cluster.getMasterAddress()).as("the fault of Hazelcast").isNull();
+
+            LostMasterRepair.apply(member);
+
+            assertThat(cluster.getMasterAddress()).isEqualTo(new Address(LOOPBACK, port));
+        } finally {
+            member.getLifecycleService().terminate();
+            master.getLifecycleService().terminate();
+        }
+    }
+
     private static int size(HazelcastInstance member) {
         return member.getCluster().getMembers().size();
     }
 
     private static HazelcastInstance startAlone(SidecarConfigDirectorEntry self) {
-        var cluster =
-                new SidecarClusterSettings("abandoned", 1, new SidecarToSidecarEncryption.Plaintext(), List.of(self));
+        return start(self, List.of(self));
+    }
+
+    private static HazelcastInstance start(
+            SidecarConfigDirectorEntry self, List<SidecarConfigDirectorEntry> directors) {
+        var cluster = new SidecarClusterSettings("abandoned", 1, new SidecarToSidecarEncryption.Plaintext(), directors);
         return Hazelcast.newHazelcastInstance(HazelcastMemberConfig.build(cluster, self, LOOPBACK, RosterProtocol.V3));
     }
 }
