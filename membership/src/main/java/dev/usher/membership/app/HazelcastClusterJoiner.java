@@ -7,6 +7,7 @@ import dev.usher.membership.config.SidecarConfigDirectorEntry;
 import dev.usher.membership.discovery.SeparationCounter;
 import dev.usher.membership.hazelcast.HazelcastMember;
 import dev.usher.membership.hazelcast.HazelcastMemberListener;
+import dev.usher.membership.hazelcast.JoinOrder;
 import dev.usher.membership.protocol.DirectorQuorum;
 import dev.usher.membership.protocol.EnrolledKeys;
 import dev.usher.membership.protocol.proto.DirectorReport;
@@ -57,6 +58,7 @@ final class HazelcastClusterJoiner {
     private boolean operationRunning;
     private boolean requestingTurn;
     private boolean publishing;
+    private boolean hasWaitedToJoin;
     private boolean lastJoinFailed;
     private boolean hasMajority;
     private boolean keyRefused;
@@ -132,6 +134,8 @@ final class HazelcastClusterJoiner {
         }
         if (current != null && !current.target().equals(desiredTarget)) {
             applyTarget(current, desiredTarget);
+        } else if (current == null && desiredTarget != null && !hasWaitedToJoin) {
+            waitToJoin(desiredTarget);
         } else if (current == null && desiredTarget != null) {
             join(desiredTarget);
         } else if (current == null && configuredTarget == null) {
@@ -216,6 +220,32 @@ final class HazelcastClusterJoiner {
         }));
     }
 
+    private void waitToJoin(JoinTarget target) {
+        operationRunning = true;
+        hasWaitedToJoin = true;
+        loop.runOnNewThread("join-order", () -> {
+            try {
+                var delay = JoinOrder.delay(target.cluster(), target.self());
+                loop.post(() -> joinAfter(target, delay));
+            } catch (RuntimeException e) {
+                loop.post(() -> retryJoinLater(target, describe(e)));
+            }
+        });
+    }
+
+    private void joinAfter(JoinTarget target, Duration delay) {
+        operationRunning = false;
+        if (delay.isPositive() && target.equals(desiredTarget)) {
+            LOG.log(
+                    Level.INFO,
+                    "cluster {0}: no majority runs yet; joining in {1}",
+                    target.cluster().name(),
+                    delay);
+            reconcileAfter(delay);
+        }
+        reconcile();
+    }
+
     private void join(JoinTarget target) {
         operationRunning = true;
         boolean alone = lastJoinFailed;
@@ -250,6 +280,7 @@ final class HazelcastClusterJoiner {
         operationRunning = false;
         backoff.reset();
         lastJoinFailed = false;
+        hasWaitedToJoin = false;
         current = joined;
         publishSchedule.reset();
         onMembersChanged(joined, joined.member().presentDirectors());
