@@ -116,7 +116,12 @@ public final class ClusterObserver {
                 status == null ? 0 : status.inFlight(),
                 availableMillis(name, enabled && !takenOut && passesChecks),
                 totals.minus(totalsAtReturn.merge(name, totals, (earlier, now) -> takenOut ? now : earlier)),
-                report == null ? null : report.updateStatus());
+                report == null ? null : report.updateStatus(),
+                clusterStates
+                        .duplicateSidecars()
+                        .getOrDefault(
+                                name,
+                                report == null ? "" : report.updateStatus().getDuplicates()));
     }
 
     /// The counts since this gateway started.

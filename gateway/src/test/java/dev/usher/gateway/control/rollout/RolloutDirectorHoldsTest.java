@@ -109,6 +109,16 @@ class RolloutDirectorHoldsTest {
     }
 
     @Test
+    void clonesAtOtherGatewaysAreObservedBesideThoseAtThisOne() {
+        states.setDuplicateSidecars(Map.of(names.get(0), "a and b"));
+        receive(1, Status.newBuilder().setDuplicates("c and d"));
+
+        assertThat(observe().directors())
+                .extracting(ObservedDirector::duplicateSidecars)
+                .containsExactly("a and b", "c and d", "");
+    }
+
+    @Test
     void trafficIsCountedForTheStepThatASidecarReports() {
         var ledgers = new UnsavedStepLedgers();
         var traffic = new TrafficLedger(1, 0, 1, 0, 0, 0, 0, new TrafficLedger.Messages(3, 2, 1, 0));

@@ -10,9 +10,8 @@ final class DuplicateSidecarGate {
     /// Why the rollout waits for one of these Directors; null if it does not.
     static @Nullable String reason(List<ObservedDirector> directors) {
         for (var director : directors) {
-            var sidecar = director.sidecar();
-            if (sidecar != null && !sidecar.getDuplicates().isEmpty()) {
-                return "the sidecars at " + sidecar.getDuplicates() + " share the key of " + director.name();
+            if (!director.duplicateSidecars().isEmpty()) {
+                return "the sidecars at " + director.duplicateSidecars() + " share the key of " + director.name();
             }
         }
         return null;

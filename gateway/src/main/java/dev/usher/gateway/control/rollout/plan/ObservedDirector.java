@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param inFlight its exchanges at this gateway
 /// @param availableMillis how long it has been available without a break other than an ejection
 /// @param sidecar the latest status; null without a control stream to this gateway
+/// @param duplicateSidecars the addresses of the sidecars that share its key, at any gateways; empty if none do
 public record ObservedDirector(
         DirectorName name,
         String version,
@@ -23,7 +24,8 @@ public record ObservedDirector(
         int inFlight,
         long availableMillis,
         TrafficSinceReturn traffic,
-        @Nullable Status sidecar) {
+        @Nullable Status sidecar,
+        String duplicateSidecars) {
 
     public enum Health {
         UNKNOWN,
@@ -48,7 +50,8 @@ public record ObservedDirector(
     }
 
     ObservedDirector asEnabled() {
-        return new ObservedDirector(name, version, true, health, takenOut, inFlight, availableMillis, traffic, sidecar);
+        return new ObservedDirector(
+                name, version, true, health, takenOut, inFlight, availableMillis, traffic, sidecar, duplicateSidecars);
     }
 
     boolean servesVersion(String expected) {

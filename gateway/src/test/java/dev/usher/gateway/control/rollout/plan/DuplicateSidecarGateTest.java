@@ -10,13 +10,13 @@ class DuplicateSidecarGateTest {
     @Test
     void noDirectorIsUpdatedUntilTheCloneIsGone() {
         cluster.start("2.5.0");
-        cluster.director(3).status.setDuplicates("a and b");
+        cluster.director(3).duplicateSidecars = "a and b";
 
         cluster.run(100);
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.summary()).isEqualTo("waiting: the sidecars at a and b share the key of d3");
 
-        cluster.director(3).status.clearDuplicates();
+        cluster.director(3).duplicateSidecars = "";
         cluster.run(1_000);
         assertThat(cluster.summary()).startsWith("completed");
     }
@@ -26,10 +26,21 @@ class DuplicateSidecarGateTest {
         cluster.start("2.5.0");
         cluster.run(10);
 
-        cluster.director(1).status.setDuplicates("a and b");
+        cluster.director(1).duplicateSidecars = "a and b";
         cluster.director(1).version = "2.4.0";
         cluster.run(1_000);
 
         assertThat(cluster.steps()).containsExactly("d1 2.5.0 soaking");
+    }
+
+    @Test
+    void aCoordinatorThatNeitherCloneReachesWaitsToo() {
+        cluster.start("2.5.0");
+        cluster.director(3).connected = false;
+        cluster.director(3).duplicateSidecars = "a and b";
+
+        cluster.run(100);
+
+        assertThat(cluster.steps()).isEmpty();
     }
 }

@@ -46,6 +46,7 @@ final class ScriptedRollout {
 
     static final class Machine {
         String version = "2.4.0";
+        String duplicateSidecars = "";
         boolean enabled = true;
         boolean healthy = true;
         boolean reachable = true;
@@ -196,7 +197,8 @@ final class ScriptedRollout {
                     machine.inFlight,
                     machine.availableMillis,
                     machine.traffic,
-                    machine.connected ? status : null));
+                    machine.connected ? status : null,
+                    machine.duplicateSidecars));
             ports.put(directors.getLast().name(), machine.ports);
         }
         return new ObservedCluster(true, directors, liveGateways).withPorts(ports);

@@ -203,6 +203,7 @@ final class SimulatedDirector {
                 inFlight,
                 now - Math.max(availableSince, link.reachableSince),
                 link.traffic,
-                received);
+                received,
+                "");
     }
 }

@@ -59,7 +59,8 @@ class TypedUpdateSettingsTest {
                 0,
                 0,
                 TrafficSinceReturn.NONE,
-                Status.newBuilder().setCanUpdate(true).build());
+                Status.newBuilder().setCanUpdate(true).build(),
+                "");
         return ClusterUpdateRecord.NONE
                 .withSettingsOf("one", update, 0)
                 .upcoming(update, new ObservedCluster(true, List.of(director), Set.of("one")), now);
