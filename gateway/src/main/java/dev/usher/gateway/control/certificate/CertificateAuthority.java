@@ -194,14 +194,10 @@ public final class CertificateAuthority {
     /// the sidecar has seen a higher one. While the store is unavailable, what was read last decides.
     public SidecarAccessDecision<Long> authoriseStream(DirectorName director, PublicKey subject, long highestEpoch)
             throws IOException, GeneralSecurityException {
-        refreshPublicKeyDigest(director);
+        boolean current = refreshPublicKeyDigest(director);
         var certified = publicKeyDigests.get(director);
         if (certified != null && !EnrolmentKeyGenerator.digestsEqual(certified, EnrolledKeys.digest(subject))) {
-            return new Denied<>(
-                    certified.equals(EnrolmentRow.NO_PUBLIC_KEY)
-                            ? EnrolledKeys.NOT_ENROLLED + " (expected: a new enrolment key)"
-                            : EnrolledKeys.REPLACED + ", or the store was restored from a backup"
-                                    + " (expected: a new enrolment key)");
+            return new Denied<>(whyKeyIsRefused(certified, current));
         }
         if (highestEpoch < 0 || highestEpoch > EPOCH_MAX) {
             return new Denied<>(
@@ -210,7 +206,19 @@ public final class CertificateAuthority {
         return new Allowed<>(highestEpoch <= epoch.get() ? epoch.get() : raiseEpochAbove(highestEpoch));
     }
 
-    private void refreshPublicKeyDigest(DirectorName director) throws IOException, GeneralSecurityException {
+    /// A sidecar leaves its cluster on the reasons of [EnrolledKeys], so only the store itself may give them.
+    private static String whyKeyIsRefused(String certified, boolean current) {
+        if (!current) {
+            return "this key was unknown when the gateway last reached its store (expected: a reachable store)";
+        }
+        var reason = certified.equals(EnrolmentRow.NO_PUBLIC_KEY)
+                ? EnrolledKeys.NOT_ENROLLED
+                : EnrolledKeys.REPLACED + ", or the store was restored from a backup";
+        return reason + " (expected: a new enrolment key)";
+    }
+
+    /// Returns whether the store has answered.
+    private boolean refreshPublicKeyDigest(DirectorName director) throws IOException, GeneralSecurityException {
         try {
             var digest = store.read(transaction -> {
                 readEpoch(transaction);
@@ -222,10 +230,12 @@ public final class CertificateAuthority {
             } else {
                 publicKeyDigests.put(director, digest);
             }
+            return true;
         } catch (IOException e) {
             if (!publicKeyDigests.containsKey(director)) {
                 throw e;
             }
+            return false;
         }
     }
 

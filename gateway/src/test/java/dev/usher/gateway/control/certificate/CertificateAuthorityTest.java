@@ -22,6 +22,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.testkit.EnrolmentKeys;
 import dev.usher.membership.mesh.MeshIdentity;
+import dev.usher.membership.protocol.EnrolledKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -121,6 +122,19 @@ class CertificateAuthorityTest {
         assertThat(authority.authoriseStream(DIRECTOR, keys().getPublic(), 0)).isInstanceOf(Denied.class);
         assertThatThrownBy(() -> authority.authoriseStream(new DirectorName("director-9"), keys.getPublic(), 0))
                 .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aGatewayWithoutItsStoreDoesNotTellASuccessorThatItWasReplaced() throws Exception {
+        var cutOff = open("edge-1");
+        var successor = keys().getPublic();
+        cutOff.enrol(DIRECTOR, EnrolmentKeys.create(store, DIRECTOR), keys().getPublic());
+        open("edge-2").enrol(DIRECTOR, EnrolmentKeys.create(store, DIRECTOR), successor);
+        store.close();
+
+        var denied = (Denied<Long>) cutOff.authoriseStream(DIRECTOR, successor, 0);
+
+        assertThat(denied.reason()).doesNotContain(EnrolledKeys.REPLACED, EnrolledKeys.NOT_ENROLLED);
     }
 
     @Test
