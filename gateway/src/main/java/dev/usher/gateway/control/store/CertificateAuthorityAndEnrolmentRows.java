@@ -21,7 +21,7 @@ public final class CertificateAuthorityAndEnrolmentRows {
 
     /// A Director's enrolment key, and the public key of the sidecar that enrolled last.
     ///
-    /// @param keyDigest digest of the newest enrolment key; null if there never was one
+    /// @param keyDigest digest of the newest enrolment key; null without one, as for a deleted Director
     /// @param keyUsedEpochMillis when that key was used; 0 if unused
     /// @param publicKeyDigest SHA-256 of the public key certified last, or [#NO_PUBLIC_KEY]; null if
     /// unknown, as in a restored store: then every certificate of the estate with the Director's name is

@@ -16,7 +16,8 @@ public interface ChangeTransaction extends ReadTransaction {
 
     void put(DirectorRow director);
 
-    /// Removes its enrolment, drain and sidecar assignment too.
+    /// Removes its enrolment key, drain and sidecar assignment too. The public key that enrolled last stays: without
+    /// it, all replaced keys would be accepted again once a file declares that name.
     void removeDirector(DirectorName name);
 
     void put(ClusterRow cluster);

@@ -11,6 +11,7 @@ import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.control.store.DirectorRow;
+import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.SidecarAssignmentRow;
@@ -135,6 +136,33 @@ class CertificateAuthorityTest {
         var denied = (Denied<Long>) cutOff.authoriseStream(DIRECTOR, successor, 0);
 
         assertThat(denied.reason()).doesNotContain(EnrolledKeys.REPLACED, EnrolledKeys.NOT_ENROLLED);
+    }
+
+    @Test
+    void deletingADirectorRevivesNoReplacedKeyAndEndsItsEnrolmentKey() throws Exception {
+        var authority = open("edge-1");
+        var replaced = keys().getPublic();
+        var last = keys().getPublic();
+        authority.enrol(DIRECTOR, EnrolmentKeys.create(store, DIRECTOR), replaced);
+        authority.enrol(DIRECTOR, EnrolmentKeys.create(store, DIRECTOR), last);
+        var unused = EnrolmentKeys.create(store, DIRECTOR);
+
+        store.change(changes -> {
+                    var settings = DirectorSettings.of(DIRECTOR, "127.0.0.1", 9001, Map.of());
+                    changes.put(new DirectorRow(settings, ManagementMode.MANAGED, null, true, 1, 1));
+                    changes.removeDirector(DIRECTOR);
+                    changes.logActivity(
+                            new ActivityLogEntry("ops", "", "Director", "director-1", "DeletedDirector", ""));
+                    return 0;
+                })
+                .join();
+
+        assertThat(authority.authoriseStream(DIRECTOR, replaced, 0)).isInstanceOf(Denied.class);
+        assertThat(store.read(ReadTransaction::enrolledDirectors).join()).isEmpty();
+        assertThat(authority.enrol(DIRECTOR, unused, replaced)).isInstanceOf(Denied.class);
+        assertThat(authority.authoriseStream(DIRECTOR, last, 0))
+                .as("once a file declares its name")
+                .isInstanceOf(Allowed.class);
     }
 
     @Test

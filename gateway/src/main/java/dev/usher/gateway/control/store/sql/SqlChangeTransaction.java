@@ -111,7 +111,12 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
 
     @Override
     public void removeDirector(DirectorName name) {
-        sql.update("delete from enrolment where director = ?", name);
+        var publicKey = enrolment(name).map(EnrolmentRow::publicKeyDigest).orElse(EnrolmentRow.NO_PUBLIC_KEY);
+        if (publicKey.equals(EnrolmentRow.NO_PUBLIC_KEY)) {
+            sql.update("delete from enrolment where director = ?", name);
+        } else {
+            put(new EnrolmentRow(name.value(), null, 0, publicKey));
+        }
         sql.update("delete from drain where director = ?", name);
         sql.update("delete from drain_command where director = ?", name);
         sql.update("delete from assignment where director = ?", name);

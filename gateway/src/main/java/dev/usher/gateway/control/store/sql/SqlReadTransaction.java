@@ -327,7 +327,7 @@ class SqlReadTransaction implements ReadTransaction {
         return all(RowFormat.ENROLMENT).stream()
                 .filter(row ->
                         row.publicKeyDigest() != null && !EnrolmentRow.NO_PUBLIC_KEY.equals(row.publicKeyDigest()))
-                .filter(row -> NameSyntax.isValid(row.director()))
+                .filter(row -> row.keyDigest() != null && NameSyntax.isValid(row.director()))
                 .collect(Collectors.toMap(row -> new DirectorName(row.director()), row -> row.keyUsedEpochMillis()));
     }
 
