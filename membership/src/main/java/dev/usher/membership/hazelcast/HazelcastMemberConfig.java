@@ -41,7 +41,6 @@ final class HazelcastMemberConfig {
             // searches for no cluster to merge with (5.7.0, ClusterJoinManager.isJoinInProgress).
             Map.entry("hazelcast.wait.seconds.before.join", "0"),
             // Split clusters merge within seconds.
-
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "5"),
             // Configured members are searched for anyway; every other remembered address delays a merge.

@@ -104,8 +104,7 @@ record SidecarConfigurations(
     }
 
     /// The enrolled keys of the mesh in which the sidecar of `director` should be. They are no part of the
-    /// configuration,
-    /// whose hash must be the same in all releases.
+    /// configuration, whose hash must be the same in all releases.
     MemberKeys memberKeys(DirectorName director, Map<String, String> enrolledKeys) {
         var assignment = assignments.get(director);
         if (assignment == null || !hasContentOf(assignment)) {

@@ -258,7 +258,6 @@ public final class HazelcastRosterWatcher implements AutoCloseable {
                 members = currentClients.presentMembers();
                 available = true;
                 lastReadNanos = ticker.nanos();
-
                 readEntries(currentClients, members);
             }
         } catch (InterruptedException _) {
