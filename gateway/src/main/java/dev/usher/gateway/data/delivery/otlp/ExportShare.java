@@ -77,6 +77,11 @@ final class ExportShare implements Transfer {
     }
 
     @Override
+    public boolean hasSent() {
+        return progress.wasSent;
+    }
+
+    @Override
     public void urge() {
         if (export != null) {
             export.startSoon();

@@ -68,6 +68,7 @@ final class RefusalSearch {
     private int refusals;
     private int asideInARow;
     private int probes;
+    private boolean probeAccepted;
 
     enum Step {
         /// Send the next request at once.
@@ -111,6 +112,7 @@ final class RefusalSearch {
         aloneNanos = null;
         refusals = 0;
         probes = 0;
+        probeAccepted = false;
         if (asideInARow == 0) {
             firstRefused.clear();
         }
@@ -239,7 +241,7 @@ final class RefusalSearch {
     private boolean hasLasted(Refusal refusal, long aloneForNanos, long nowNanos) {
         if (throttled) {
             return Math.max(aloneForNanos, nowNanos - refusal.sinceNanos) >= LASTING_LONG_NANOS
-                    || probes > 0
+                    || probeAccepted
                     || asideLevel > 0;
         }
         if (isTransient(refusal.director, nowNanos)) {
@@ -265,6 +267,7 @@ final class RefusalSearch {
     }
 
     void onProbeAccepted(long nowNanos) {
+        probeAccepted = true;
         acceptedNanos = nowNanos;
     }
 

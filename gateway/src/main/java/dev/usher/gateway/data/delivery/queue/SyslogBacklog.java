@@ -189,11 +189,8 @@ public final class SyslogBacklog implements Backlog {
         collectResults();
         boolean connected = sending != null && director.equals(sending.slot.director());
         if (connected) {
-            leave(
-                    cause.directorFailed(),
-                    cause.directorFailed()
-                            ? "its health checks failed"
-                            : "it did not confirm before the end of its drain");
+            boolean failed = cause.directorFailed();
+            leave(failed, failed ? "its health checks failed" : "it did not confirm before the end of its drain");
         }
         PendingReceipts.resend(pending.take(entry -> entry.endpoint().director().equals(director)), queue);
         advance();
@@ -426,7 +423,10 @@ public final class SyslogBacklog implements Backlog {
 
     @Override
     public void spoolFirst(SpoolQueue spool) {
-        if (!barrier.isSet() && sending != null && hasWritten()) {
+        if (sending != null && !sending.transfer.hasSent() && !transfers.isCalm()) {
+            // Later messages must not pass those that are about to come back.
+            endSending(false);
+        } else if (!barrier.isSet() && sending != null && hasWritten()) {
             barrier.set(spool);
             sending.transfer.urge();
         }

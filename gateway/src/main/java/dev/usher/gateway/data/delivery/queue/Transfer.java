@@ -74,6 +74,9 @@ public interface Transfer {
     /// For how long messages that it has taken have stayed in the gateway's process.
     long unsentNanos();
 
+    /// False while no Director can have any of its messages.
+    boolean hasSent();
+
     /// Takes no more messages, and tries to get those out of the process.
     void urge();
 

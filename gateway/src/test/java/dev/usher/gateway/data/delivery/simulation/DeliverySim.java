@@ -33,9 +33,12 @@ class DeliverySim {
         "24163, an acceptance before a long outage",
         "26350, giving up what is unwritten",
         "30668, a new message behind a full window of refused ones",
+        "52991, a probe after another answer and then throttling",
         "60336, a spool that takes some returned batches",
         "93401, a drain during the last replay with resend off",
         "95381, a line with 429 before others that are aside",
+        "103293, a connection that fails before its first write",
+        "107161, refused messages in an export that holds them back",
         "159694, an old refusal at another Director"
     })
     void aRareScheduleKeepsEveryPromise(long seed, String situation) {

@@ -248,7 +248,9 @@ final class ExportAudit {
                         || devices.get(message.device).reasons.contains(Reason.INVALID_MESSAGE)
                         || world.store.randomRejectionPercent > 0
                                 && devices.get(message.device).reasons.contains(Reason.RANDOM)
-                        || lastAcceptedMillis >= message.receivedMillis,
+                        || lastAcceptedMillis >= message.receivedMillis
+                        // `spread` keeps no order, and the backlogs of a Device share the start of its refusals.
+                        || world.setup.spread() && lastAcceptedMillis >= devices.get(message.device).refusedMillis,
                 "set aside in an outage",
                 message);
         audit.allowOvertaking(message::equals, GuaranteeException.SUSPECT_MESSAGES);
@@ -305,10 +307,11 @@ final class ExportAudit {
     private boolean looksLikeAnOutage(Message message) {
         var refusal = refused.get(message);
         var director = message.lastDirector;
+        // A search in memory begins again when the spool has room for its messages.
+        long startMillis = Math.max(boundsStartOf(message), lastSpoolShortMillis);
         return refusal == null
                 || director == null
-                || of(director).acceptedMillis
-                        <= Math.max(refusal.sinceMillis, boundsStartOf(message)) + OTHER_DEVICE_MILLIS_MAX;
+                || of(director).acceptedMillis <= Math.max(refusal.sinceMillis, startMillis) + OTHER_DEVICE_MILLIS_MAX;
     }
 
     private long boundsStartOf(Message message) {
