@@ -128,6 +128,8 @@ final class Excuses {
 
     /// Concerns what is unconfirmed at the deadline of a stop.
     void onDeadline(long stopMillis) {
+        audit.allowAnotherCountedLoss(
+                each -> each.lacksCopy && each.sends > 1 && isNeeded(each), "in doubt at a second stop");
         audit.messages().stream()
                 .filter(each -> each.sends > 0 && isNeeded(each))
                 .forEach(this::onFailed);
@@ -136,12 +138,13 @@ final class Excuses {
         }
     }
 
-    /// A file that has lost its cursor and its end also counts messages that were replayed since the last sync.
+    /// A file that has lost its cursor and its end also counts messages that were replayed since the last sync, and
+    /// one copy of a message that was being set aside.
     void onPowerFailure(long syncedMillis, Set<Message> stored) {
         audit.allowAnotherCountedLoss(
                 each -> setup.hasSpool()
                         && (each.failed || each.rewound || each.neededUntilMillis >= syncedMillis)
-                        && !stored.contains(each),
+                        && (!stored.contains(each) || each.wasAside),
                 "not synced");
         stored.forEach(each -> each.mayBeRepeatedUncounted |= each.sends > 0 || each.copiesMax > 1);
         onRewind();

@@ -43,6 +43,7 @@ final class ExportAudit {
     private final Map<SimulatedCollector, OfDirector> directors = new HashMap<>();
     private final List<OfDevice> devices =
             Stream.generate(OfDevice::new).limit(SimulatedWorld.DEVICES).toList();
+    private final Set<Message> rejectedAtRandom = new HashSet<>();
     private long lastAcceptedMillis = -1;
     private long lastSpoolShortMillis = -1;
     private long firstFaultMillis = NEVER;
@@ -208,7 +209,10 @@ final class ExportAudit {
                 refusal.spooledEarlier.addAll(stored);
                 fromMemory.add(refusal);
             }
-            if (reason == Reason.OUTAGE) {
+            if (reason == Reason.RANDOM) {
+                rejectedAtRandom.add(each);
+            } else if (reason == Reason.OUTAGE) {
+                rejectedAtRandom.remove(each);
                 devices.get(each.device).reasons.add(reason);
             }
         }
@@ -246,7 +250,7 @@ final class ExportAudit {
         MessageAudit.require(
                 message.invalid
                         || devices.get(message.device).reasons.contains(Reason.INVALID_MESSAGE)
-                        || world.store.randomRejectionPercent > 0
+                        || (world.store.randomRejectionPercent > 0 || rejectedAtRandom.contains(message))
                                 && devices.get(message.device).reasons.contains(Reason.RANDOM)
                         || lastAcceptedMillis >= message.receivedMillis
                         // `spread` keeps no order, and the backlogs of a Device share the start of its refusals.
