@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.replay;
 
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Receipt;
+import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.spool.ClockRun;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
@@ -130,8 +131,8 @@ public final class SpoolReader {
 
     private void onChunk(@Nullable SpoolChunk chunk, boolean consumed) {
         reading = false;
-        // It needs no empty read, which might never come while messages keep arriving.
-        exhausted = chunk == null || chunk.isLast();
+        // Exports have bounds on their delay, and an empty read might never come while messages keep arriving.
+        exhausted = chunk == null || chunk.isLast() && receipt instanceof SyslogTransport way && !way.isByteStream();
         reachedEnd |= exhausted;
         foundMore = !exhausted;
         if (chunk == null) {

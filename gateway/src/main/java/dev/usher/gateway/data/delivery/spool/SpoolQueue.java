@@ -302,7 +302,7 @@ public final class SpoolQueue {
             try {
                 write();
                 chunk = segments.read(consume);
-                if (!segments.hasUnread()) {
+                if (chunk == null && !segments.hasUnread()) {
                     readToEnd = stored;
                 }
             } finally {

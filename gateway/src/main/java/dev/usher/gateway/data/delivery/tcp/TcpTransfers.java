@@ -106,9 +106,6 @@ public final class TcpTransfers implements Transfers {
 
     @Override
     public void onFailed(Transfer failed, Batches written) {
-        if (!failed.hasSent()) {
-            written.onUnsent();
-        }
         trial.onFailed(failed, written);
     }
 }

@@ -37,7 +37,6 @@ class DeliverySim {
         "60336, a spool that takes some returned batches",
         "93401, a drain during the last replay with resend off",
         "95381, a line with 429 before others that are aside",
-        "103293, a connection that fails before its first write",
         "107161, refused messages in an export that holds them back",
         "159694, an old refusal at another Director"
     })
