@@ -4,7 +4,6 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.delivery.queue.SyslogBacklog;
-import dev.usher.gateway.data.delivery.spool.DeviceQueues;
 import dev.usher.gateway.data.delivery.spool.SideQueues;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolQueue;
@@ -16,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Moves messages out of the queue that a [SyslogReplay] reads: aside if they stay refused, and to the
-/// [DeviceQueues] if refusals delay their Device. A queue is read and deleted in order, so they would else hold up all.
+/// `DeviceQueues` if refusals delay their Device. A queue is read and deleted in order, so they would else hold up all.
 /// *Confined to one event loop.*
 final class MessageMoves implements ReplayedQueue {
 
@@ -63,7 +62,7 @@ final class MessageMoves implements ReplayedQueue {
         return !queue.id.isAside() || !aside.isLastTry(queue) || aside.givesWay(queue);
     }
 
-    /// Whether `device` has earlier messages in one of the [DeviceQueues].
+    /// Whether `device` has earlier messages in one of the `DeviceQueues`.
     boolean isBehind(IpAddress device) {
         return queue.messagesInDeviceQueues(device) > 0;
     }
