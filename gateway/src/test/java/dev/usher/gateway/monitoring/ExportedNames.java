@@ -33,6 +33,7 @@ final class ExportedNames {
             "director",
             "token",
             "device",
+            "addresses",
             "certificate",
             "folder",
             "fallback");
