@@ -61,7 +61,7 @@ class ConsoleDevicesIT extends BrowserTestCase {
             }
             var form = new FormPage(open(login(gateway, ConsoleUser.ADMIN), "/"));
 
-            form.assertShows("The Device is 127.0.0.1");
+            form.assertShows("Explain 127.0.0.1");
             form.assertShows("blocked by rule 7");
             form.page().navigate("/gateways/edge-1");
             form.assertShows("Set aside at syslog: 1 message.");
