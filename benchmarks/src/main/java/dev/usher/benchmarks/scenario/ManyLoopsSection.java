@@ -55,16 +55,11 @@ final class ManyLoopsSection {
             throws IOException, InterruptedException {
         var options = testbed.options();
         var seconds = options.seconds(Paired.WINDOW.toMillis() / 1e3);
-        try (var contest = new Contest(
-                testbed.connectedAgents(twins.getFirst(), workload),
-                testbed.connectedAgents(twins.getLast(), workload))) {
+        try (var contest = testbed.contest(twins, workload)) {
             for (var rival : rivals) {
                 contest.add(rival.name(), testbed.connectedAgents(rival, workload));
             }
-            contest.warmUp(
-                    workload.title(),
-                    twins.stream().map(each -> each.proxyProcess().pid()).toList(),
-                    options.warmUpSecondsMax());
+            testbed.warmUpContest(contest, twins, workload);
             for (var round = 0; round < options.roundsOr(6); round++) {
                 contest.round(round, seconds);
                 contest.roundAlone(round, RIVALS, seconds);

@@ -65,9 +65,7 @@ final class RivalSections {
         var workload = options.lighten(usual);
         var seconds = options.seconds(window.toMillis() / 1e3);
         var rivals = new ArrayList<ChildProcess>();
-        try (var contest = new Contest(
-                testbed.connectedAgents(twins.getFirst(), workload),
-                testbed.connectedAgents(twins.getLast(), workload))) {
+        try (var contest = testbed.contest(twins, workload)) {
             for (var name : opponents) {
                 try {
                     var rival = testbed.rival(name, name, workload, Tuning.best(name, workload));
@@ -77,10 +75,7 @@ final class RivalSections {
                     contest.samples().fail(name, failure);
                 }
             }
-            contest.warmUp(
-                    workload.title(),
-                    twins.stream().map(each -> each.proxyProcess().pid()).toList(),
-                    options.warmUpSecondsMax());
+            testbed.warmUpContest(contest, twins, workload);
             for (var round = 0; round < options.roundsOr(6); round++) {
                 contest.round(round, seconds);
                 testbed.emptyLogs();

@@ -49,6 +49,18 @@ final class Testbed implements AutoCloseable {
         return new Agents(inputs, proxy, workload, CoreAssignment.LOAD);
     }
 
+    Contest contest(List<Candidate> twins, Workload workload) throws IOException {
+        return new Contest(connectedAgents(twins.getFirst(), workload), connectedAgents(twins.getLast(), workload));
+    }
+
+    void warmUpContest(Contest contest, List<Candidate> twins, Workload workload)
+            throws IOException, InterruptedException {
+        contest.warmUp(
+                workload.title(),
+                twins.stream().map(each -> each.proxyProcess().pid()).toList(),
+                options.warmUpSecondsMax());
+    }
+
     Agents connectedAgents(Candidate proxy, Workload workload) throws IOException {
         var agents = agents(proxy, workload);
         try {
