@@ -70,6 +70,7 @@ final class FieldExcuses {
         var passedOn = message.arrivals().stream()
                 .filter(arrival -> from <= arrival.at() && arrival.at() <= to)
                 .flatMap(this::refusal)
+                .filter(event -> event.kind() != LINES_REFUSED)
                 .findFirst();
         if (passedOn.isPresent() || attempt.isFinal()) {
             return passedOn;
