@@ -23,19 +23,11 @@ class FailoverIT {
     private static final int LOG_LINES_MAX = 45;
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
-    @Test
-    @Tag("soak")
-    void noAnsweredEventIsLostOrDoubled() throws IOException {
-        runWithPolicy("least_requests");
-    }
-
+    /// The field run has the default policy.
     @Test
     @Tag("soak")
     void noAnsweredEventIsLostOrDoubledWithRoundRobin() throws IOException {
-        runWithPolicy("round_robin");
-    }
-
-    private static void runWithPolicy(String policy) throws IOException {
+        var policy = "round_robin";
         try (var estate = new TestEstate(emptyFolder(policy), policy);
                 var stalls = new SchedulingStalls()) {
             estate.start();

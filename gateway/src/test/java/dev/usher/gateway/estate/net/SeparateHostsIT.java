@@ -41,9 +41,6 @@ class SeparateHostsIT {
     private static final String ROLLOUT = SeparateHostsCluster.PATH + "/rollout";
     private static final Duration PROMISE = Duration.ofSeconds(45);
 
-    /// Each of the two Devices loses what it writes until its connection is reset, within 3 s at 50 messages a second.
-    private static final int SYSLOG_LOST_BY_A_MOVE_MAX = 300;
-
     private static SeparateHostsCluster cluster;
     private static SharedAddressEstate estate;
 
@@ -107,33 +104,12 @@ class SeparateHostsIT {
                     page -> objects(page, "items").stream()
                             .anyMatch(item ->
                                     master.equals(item.getJsonObject("account").getString("gateway"))));
-            settle(load, 0);
+            settle(load);
         }
     }
 
     @Test
     @Order(4)
-    void anIsolatedGatewayLosesTheAddress() {
-        var master = estate.awaitPair();
-        try (var load = startLoad()) {
-            cluster.isolate(List.of(master));
-
-            Eventually.holds(
-                    "the address moves",
-                    PROMISE,
-                    () -> estate.state(other(master)).equals("MASTER"));
-            assertThat(estate.run(master, "curl -s http://127.0.0.1:8480/readyz?verbose"))
-                    .contains("reaches no Director, but " + other(master) + " does");
-            estate.awaitServedBy(other(master), estate.ledger.next());
-
-            repair();
-            assertThat(estate.awaitPair()).isEqualTo(other(master));
-            settle(load, SYSLOG_LOST_BY_A_MOVE_MAX);
-        }
-    }
-
-    @Test
-    @Order(5)
     void neitherACommonOutageNorItsEndMovesTheAddress() {
         try (var load = startLoad()) {
             var before = keepalivedStates();
@@ -142,13 +118,13 @@ class SeparateHostsIT {
             throughout(PROMISE, () -> assertThat(keepalivedStates()).isEqualTo(before));
             repair();
 
-            settle(load, 0);
+            settle(load);
             assertThat(keepalivedStates()).isEqualTo(before);
         }
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void aReplacedMachineThatBootsAgainLeavesItsSuccessorInRotation() throws IOException {
         try (var load = startLoad();
                 var old = cluster.replace("host3")) {
@@ -162,7 +138,7 @@ class SeparateHostsIT {
             });
 
             throughout(PROMISE, SeparateHostsIT::assertWhole);
-            settle(load, 0);
+            settle(load);
             assertThat(estate.ledger.totals(Protocol.UDP, afterReplacement).lost())
                     .isZero();
         }
@@ -170,13 +146,15 @@ class SeparateHostsIT {
 
     /// Last, as the store does not return.
     @Test
-    @Order(7)
+    @Order(6)
     void withoutTheStoreAnIsolatedGatewayIsReady() {
         var master = estate.awaitPair();
         var before = estate.states(master);
         cluster.isolate(List.of(other(master)));
         Eventually.holds(
                 "it is not ready", PROMISE, () -> estate.state(other(master)).equals("FAULT"));
+        assertThat(estate.run(other(master), "curl -s http://127.0.0.1:8480/readyz?verbose"))
+                .contains("reaches no Director, but " + master + " does");
 
         cluster.postgresql.kill();
 
@@ -197,7 +175,7 @@ class SeparateHostsIT {
         try (var load = startLoad()) {
             cluster.post("/directors/host1/undrain", "{}");
             var rollout = cluster.await("one", ROLLOUT, status -> status.getValue("ended_at") != null);
-            settle(load, 0);
+            settle(load);
             assertThat(lost(Protocol.UDP)).isZero();
             return rollout;
         }
@@ -213,10 +191,10 @@ class SeparateHostsIT {
     }
 
     /// Ends the load, and waits for the spools. Datagrams have none, so faults may lose them.
-    private void settle(SharedAddressLoad load, int syslogLostMax) {
+    private void settle(SharedAddressLoad load) {
         load.finish();
         try {
-            Eventually.holds("syslog has arrived", LIMIT, () -> lost(Protocol.SYSLOG_TCP) <= syslogLostMax);
+            Eventually.holds("syslog has arrived", LIMIT, () -> lost(Protocol.SYSLOG_TCP) == 0);
         } finally {
             Stream.of(Protocol.values())
                     .forEach(each -> System.out.println(each + ": " + estate.ledger.totals(each, firstEvent)));

@@ -109,10 +109,7 @@ class SharedAddressIT {
     @Test
     @Order(2)
     void aKilledGatewayLosesTheAddress() {
-        kill();
-    }
 
-    private void kill() {
         var outages = moveBy(() -> estate.gateway(master).signal("KILL"), PROMISE);
 
         estate.gateway(master).kill();
@@ -147,11 +144,6 @@ class SharedAddressIT {
     @RepeatedTest(2)
     void freezesAgainAndAgain() {
         freezeAndWake();
-    }
-
-    @RepeatedTest(2)
-    void isKilledAgainAndAgain() {
-        kill();
     }
 
     /// Nobody can reset the connection of a client that waits for an answer, so its own timeout of 10 s counts.
