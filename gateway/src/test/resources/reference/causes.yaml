@@ -20,7 +20,7 @@ columns: |
   - **gRPC** is the `grpc-status` of the call. `RetryInfo`, like `Retry-After` in HTTP, tells the client to try again in 1 to 3 seconds.
   - **WebSocket** is the close code for a WebSocket that is open. A refused upgrade request gets the HTTP status.
   - **TCP**, which includes syslog, has no status, so the connection is closed. A client that began with `CONNECT` and still waits for the answer gets the HTTP status, with 407 in place of 401.
-  - **UDP** has no status either. The gateway drops the datagram or ends the session, and the Device is not told.
+  - **UDP** has no status either. The datagram is refused or lost, or its session ends, and the Device is not told.
 never with:
   body_too_large: WebSocket, TCP
   client_certificate_invalid: UDP
@@ -104,7 +104,7 @@ meanings:
   not_ready: The gateway has not yet loaded the cluster or checked its Directors. This also happens when it starts while the store is unreachable and it has no usable copy of the store, and when it cannot decrypt a secret of the service's headers.
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
-  rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is dropped.
+  rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is not relayed.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load.
   route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, its Director was removed, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.

@@ -49,7 +49,7 @@ record CausesPage(SurfaceList causes, PageNotes notes) {
             }
             case "WebSocket" -> causes.value(cause, "websocket");
             case "TCP" -> "closed";
-            default -> "dropped";
+            default -> "not relayed";
         };
     }
 
