@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -48,7 +47,6 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private final ConcurrentHashMap<DirectorRuntimeState, DirectorHealthMonitor> monitors = new ConcurrentHashMap<>();
     private volatile List<ClusterRotationReader> rotations = List.of();
     private volatile Set<DirectorRuntimeState> leaving = Set.of();
-    private volatile Set<DirectorRuntimeState> inPools = Set.of();
     private volatile boolean wasReady;
 
     /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
@@ -83,8 +81,10 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     /// Checks the Directors of `snapshot` and no others; forgets the state of removed ones. Subscribe it to
     /// [dev.usher.gateway.core.snapshot.SnapshotHolder#onPublished].
     public synchronized void apply(ConfigurationSnapshot snapshot) {
-        inPools = statesOf(snapshot, director -> director.membership() != Director.Membership.CLUSTER);
-        var nowLeaving = statesOf(snapshot, Director::isLeaving);
+        var nowLeaving = snapshot.directors().stream()
+                .filter(Director::isLeaving)
+                .map(directorStates::of)
+                .collect(Collectors.toSet());
         // Readers take no lock, so the earlier ones stay hidden until the registry has dropped them.
         leaving = Stream.concat(leaving.stream(), nowLeaving.stream()).collect(Collectors.toSet());
         directorStates.retain(snapshot);
@@ -115,13 +115,6 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     /// To be called at each reload, as ejected ports are checked by the protocol that listeners use for them.
     public void setListeners(List<ListenerSettings> listeners) {
         dependencies.transports().setListeners(listeners);
-    }
-
-    private Set<DirectorRuntimeState> statesOf(ConfigurationSnapshot snapshot, Predicate<Director> test) {
-        return snapshot.directors().stream()
-                .filter(test)
-                .map(directorStates::of)
-                .collect(Collectors.toSet());
     }
 
     private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director) {
@@ -170,15 +163,13 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     }
 
     /// Whether every Director was found up or down at least once; the gateway is not ready before that.
-    /// Those that join a pool later do not count, or all gateways would stop being ready at the same moment.
+    /// Those that are added later do not count, or all gateways would stop being ready at the same moment.
     public boolean allDirectorsChecked() {
-        boolean checked = monitors.keySet().stream()
-                .filter(state -> !wasReady || !inPools.contains(state))
-                .noneMatch(state -> state.checkedHealth() == DirectorHealth.UNKNOWN);
-        if (checked) {
+        if (!wasReady
+                && monitors.keySet().stream().noneMatch(state -> state.checkedHealth() == DirectorHealth.UNKNOWN)) {
             wasReady = true;
         }
-        return checked;
+        return wasReady;
     }
 
     /// The health and load of one Director of the snapshot, without its weight in force.

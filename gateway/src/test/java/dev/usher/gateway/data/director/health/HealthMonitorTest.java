@@ -78,6 +78,18 @@ class HealthMonitorTest {
     }
 
     @Test
+    void aDirectorThatIsAddedLaterLeavesTheGatewayReady() {
+        pass(1);
+        pass(2);
+        assertThat(monitor.allDirectorsChecked()).isTrue();
+
+        apply(CHECK, SampleClusters.directors(3));
+
+        assertThat(monitor.allDirectorsChecked()).isTrue();
+        assertThat(monitor.directorStatuses().getLast().health()).isEqualTo("unknown");
+    }
+
+    @Test
     void exchangesInFlightAreCutWhenTheirDirectorGoesDown() {
         pass(1);
         pass(2);
