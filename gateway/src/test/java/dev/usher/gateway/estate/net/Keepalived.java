@@ -33,7 +33,7 @@ public final class Keepalived {
     }
 
     /// All states that it has entered.
-    List<String> states() {
+    public List<String> states() {
         return STATE.matcher(program.output())
                 .results()
                 .map(match -> match.group(1))

@@ -25,6 +25,9 @@ import java.util.function.BooleanSupplier;
 final class FieldActions {
     private static final String ROLLOUT = CLUSTER + "/rollout";
 
+    /// The time that a gateway on a busy machine gets to apply a changed file.
+    private static final long RELOAD_MILLIS = 2000;
+
     private final FieldInstallation installation;
     private final FieldTraffic traffic;
     private final FieldHistory history;
@@ -220,6 +223,7 @@ final class FieldActions {
         for (var gateway : installation.gateways) {
             gateway.setSmallSpools(false);
         }
+        FieldClock.pass(RELOAD_MILLIS);
         history.add(Kind.SPOOL_FULL, "", "", from);
     }
 

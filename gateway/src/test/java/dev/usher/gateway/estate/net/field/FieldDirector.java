@@ -158,7 +158,11 @@ final class FieldDirector implements AutoCloseable {
 
     private void supervise() throws IOException {
         if (faults.containsKey(Kind.DIRECTOR_KILLED)) {
-            kill();
+            if (processes != null) {
+                long from = FieldClock.now();
+                kill();
+                history.add(Kind.DIRECTOR_DIES, name, "", from);
+            }
             return;
         }
         boolean frozen = faults.containsKey(Kind.DIRECTOR_PAUSED) || faults.containsKey(Kind.DIRECTOR_HANGS);

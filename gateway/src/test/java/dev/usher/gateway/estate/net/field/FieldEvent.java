@@ -26,6 +26,8 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         CLOCK_STEP(30, 120),
         REVOCATION(10, 30),
         // The others are not drawn, but observed.
+        /// From the signal until the killed processes have ended.
+        DIRECTOR_DIES(0, 0),
         INSTALLATION(0, 0),
         BAD_VERSION(0, 0),
         ADDRESS_MOVE(0, 0),

@@ -3,6 +3,7 @@ package dev.usher.gateway.estate.net.field;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.ADDRESS_MOVE;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.BAD_ROLLOUT;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.BAD_VERSION;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_DIES;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_FULL;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_HANGS;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_KILLED;
@@ -97,10 +98,8 @@ final class FieldExcuses {
 
     /// "A Director dies with the request, or hangs."
     private Optional<FieldEvent> endOfDirector(long from, long to) {
-        return Stream.concat(
-                        history.all(DIRECTOR_KILLED).filter(kill -> kill.beginsWithin(from, to)),
-                        history.during(from, to, DIRECTOR_HANGS, GATEWAY_CUT_OFF)
-                                .filter(this::hasTraffic))
+        return history.during(from, to, DIRECTOR_DIES, DIRECTOR_HANGS, GATEWAY_CUT_OFF)
+                .filter(this::hasTraffic)
                 .findFirst();
     }
 

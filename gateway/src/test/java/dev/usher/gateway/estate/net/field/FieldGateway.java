@@ -124,7 +124,7 @@ final class FieldGateway {
 
     private synchronized JavaProcess launch(Path launcher, String... arguments) {
         var command = new ArrayList<>(prefix);
-        command.addAll(List.of("env", "-u", "USHER_WARM_UP", launcher.toString()));
+        command.addAll(List.of(FieldInstallation.OWN_SHARE, "env", "-u", "USHER_WARM_UP", launcher.toString()));
         command.addAll(List.of(arguments));
 
         return JavaProcess.startCommand(folder.resolve(arguments[0] + "-" + ++starts + ".log"), command);

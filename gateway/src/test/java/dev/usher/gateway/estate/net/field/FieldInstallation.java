@@ -34,8 +34,12 @@ final class FieldInstallation implements AutoCloseable {
     static final List<String> HOSTS = List.of("host1", "host2", "host3");
     static final String CLUSTER = "/clusters/west";
 
-    /// All machines share a few processors, so a Director that starts could otherwise make a gateway fail its check.
-    static final List<String> BELOW_GATEWAYS = List.of("nice", "-n", "7");
+    /// Where Linux shares the processors among sessions, a process with many busy threads then starves no other
+    /// machine.
+    static final String OWN_SHARE = "setsid";
+
+    /// Elsewhere, a Director that starts could make a gateway fail its check.
+    static final List<String> BELOW_GATEWAYS = List.of(OWN_SHARE, "nice", "-n", "7");
 
     final NamespaceNetwork network = NamespaceNetwork.open(Stream.of(GATEWAYS, HOSTS, FieldSender.MACHINES)
             .flatMap(List::stream)
@@ -52,6 +56,9 @@ final class FieldInstallation implements AutoCloseable {
 
     private final Path folder;
     private final AtomicInteger tokens = new AtomicInteger();
+
+    /// Ctrl-C does not reach the processes of other sessions.
+    private final Thread onInterrupt = new Thread(network::close);
 
     /// What the seed chooses.
     ///
@@ -90,6 +97,7 @@ final class FieldInstallation implements AutoCloseable {
     }
 
     void start(FieldHistory history) throws IOException {
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
         delay("far", layout.sendersMillis);
         delay(layout.farHost, layout.hostMillis);
         certificates.issue(folder, "site", address("one"), address("two"), Keepalived.ADDRESS);
@@ -235,6 +243,7 @@ final class FieldInstallation implements AutoCloseable {
     /// Closing the network ends the processes.
     @Override
     public void close() throws IOException {
+        Runtime.getRuntime().removeShutdownHook(onInterrupt);
         try (postgresql;
                 network) {
             directors.forEach(FieldDirector::close);

@@ -74,6 +74,11 @@ class FieldRunIT {
             try (var traffic = new FieldTraffic(installation, history)) {
                 FieldClock.await(LIMIT, () -> installation.complaints().isEmpty());
                 assertThat(installation.complaints()).isEmpty();
+                if (!layout.upgrade()
+                        && installation.gateways.stream()
+                                .anyMatch(gateway -> gateway.keepalived.states().contains("FAULT"))) {
+                    history.addProblem("a gateway was not ready while the cluster was created");
+                }
                 run(installation, traffic, history);
             }
         }
