@@ -12,6 +12,8 @@ import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,6 +87,38 @@ class SyslogByOtlpIT {
 
             assertThat(store.texts()).containsExactlyInAnyOrderElementsOf(sent);
             assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isGreaterThanOrEqualTo(3);
+        }
+    }
+
+    /// Two connections fill the queue of the distant Director's port, so that the gateway's own has to wait.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 6})
+    void aSharedRequestThatWaitsForItsConnectionIsSpooledWhole(int eventLoops, @TempDir Path folder)
+            throws IOException {
+        try (var distant = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var _ = Sockets.connect(distant.getLocalPort());
+                var _ = Sockets.connect(distant.getLocalPort());
+                var gateway = options(TCP + OTLP + ", spool: {}")
+                        .director("distant", distant.getLocalPort())
+                        .eventLoops(eventLoops)
+                        .dataDir(folder)
+                        .start();
+                var one = Sockets.connect(gateway.port());
+                var other = Sockets.connect(gateway.port())) {
+            gateway.setHealth("distant", DirectorHealth.DOWN);
+            Sockets.write(one, "<13>first\n");
+            awaitSettled(gateway, 1);
+            gateway.setHealth("distant", DirectorHealth.UP);
+            gateway.setHealth("a", DirectorHealth.DOWN);
+
+            Sockets.write(one, "<13>one\n");
+            Sockets.write(other, "<13>other\n");
+            ConnectionFaults.await("both are spooled", () -> gateway.ledger().spooled() == 2);
+
+            gateway.setHealth("a", DirectorHealth.UP);
+            awaitSettled(gateway, 3);
+            assertThat(store.texts()).containsExactlyInAnyOrder("<13>first", "<13>one", "<13>other");
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
         }
     }
 

@@ -123,6 +123,12 @@ final class ExportShare implements Transfer {
         return longest;
     }
 
+    /// A backlog that only left would spool messages which the request still delivers for the others.
+    @Override
+    public void withdraw() {
+        progress.sequences.forEach(RequestSequence::withdraw);
+    }
+
     @Override
     public void onTimeout() {
         List.copyOf(progress.sequences).forEach(RequestSequence::onTimeout);

@@ -41,6 +41,10 @@ public interface LogExporter {
         /// Whether a part of it is still in the gateway's process.
         boolean isInProcess();
 
+        /// Ends it with [Answer#WITHDRAWN], unless it has left the process by the time that its event loop gets to
+        /// that.
+        void withdraw();
+
         void cancel();
     }
 
@@ -54,6 +58,8 @@ public interface LogExporter {
             long waitMillis,
             long rejectedRecords,
             @Nullable String quote) {
+        public static final Answer WITHDRAWN = new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, "withdrawn", -1, 0, null);
+
         public static Answer ofGateway(RejectionCause cause) {
             return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
         }

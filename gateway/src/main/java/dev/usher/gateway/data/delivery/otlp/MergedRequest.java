@@ -84,8 +84,21 @@ final class MergedRequest {
         return reporter.equals(caller);
     }
 
+    private synchronized void withdraw() {
+        if (awaitedLoops > 0) {
+            for (var part : List.copyOf(parts)) {
+                remove(part);
+                part.eventLoop.execute(() -> part.onAnswer(LogExporter.Answer.WITHDRAWN));
+            }
+        } else if (request != null) {
+            request.withdraw();
+        }
+    }
+
     private synchronized void remove(Part part) {
-        parts.remove(part);
+        if (!parts.remove(part)) {
+            return;
+        }
         if (awaitedLoops > 0) {
             part.withdrawn = true;
             part.body.release();
@@ -102,7 +115,7 @@ final class MergedRequest {
         private final int messages;
         private final Consumer<LogExporter.Answer> done;
         private boolean cancelled;
-        private boolean withdrawn;
+        private volatile boolean withdrawn;
 
         Part(Executor eventLoop, ByteBuf body, int messages, Consumer<LogExporter.Answer> done) {
             this.eventLoop = eventLoop;
@@ -126,6 +139,11 @@ final class MergedRequest {
         @Override
         public boolean isInProcess() {
             return request == null || request.isInProcess();
+        }
+
+        @Override
+        public void withdraw() {
+            MergedRequest.this.withdraw();
         }
 
         @Override

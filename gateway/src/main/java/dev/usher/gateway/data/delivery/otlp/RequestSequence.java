@@ -129,6 +129,9 @@ abstract class RequestSequence {
                 item.share().queue.onRefused(item.batch());
             }
         }
+        if (answer.equals(LogExporter.Answer.WITHDRAWN)) {
+            return;
+        }
         var any = shares.iterator().next();
         if (!any.devices.isRetry() && (merged == null || merged.reports(this))) {
             any.queue.accounting.onExportRefused(
@@ -186,6 +189,10 @@ abstract class RequestSequence {
             takeInFlight();
             end();
         }
+    }
+
+    final void withdraw() {
+        Objects.requireNonNull(inFlight).request.withdraw();
     }
 
     /// Takes a request that has had no answer for too long as refused, since a message can be the cause. None follows.

@@ -25,18 +25,22 @@ record StallTimeout(
             return;
         }
         boolean spools = settings.resend() && backlog.hasWritten() && backlog.overflow.protects(backlog);
+        boolean stuck = spools && unsentNanos >= UNSENT_NANOS_MAX;
         if (stalledNanos >= failures.timeoutNanos()) {
             failures.onTimeout();
             transfer.onTimeout();
             callbacks.onDirectorStalled(transfer.endpoint());
             backlog.leave(true, "it did not read its messages within messages.confirm_timeout");
-        } else if (spools && (stalledNanos >= Transfer.STALL_NANOS_MAX || unsentNanos >= UNSENT_NANOS_MAX)) {
+        } else if (spools && stalledNanos >= Transfer.STALL_NANOS_MAX
+                || stuck && backlog.receipt().isByteStream()) {
             backlog.leave(false, "it was too slow, so its messages were spooled");
             if (unsentNanos > 0
                     || backlog.directors().selectable().stream()
                             .allMatch(each -> failures.directors.contains(each.director()))) {
                 backlog.overflow.evict(backlog);
             }
+        } else if (stuck) {
+            transfer.withdraw();
         } else if (unsentNanos > 0 && backlog.overflow.protects(backlog)) {
             transfer.urge();
         } else if (settings.resend()

@@ -80,6 +80,9 @@ public interface Transfer {
     /// Takes no more messages, and tries to get those out of the process.
     void urge();
 
+    /// Asks for the requests back that are still in the process. A byte stream has none.
+    default void withdraw() {}
+
     /// Stops waiting for an answer that the Director need not give.
     ///
     /// @param urgent false to go on waiting for a Director that has answered before

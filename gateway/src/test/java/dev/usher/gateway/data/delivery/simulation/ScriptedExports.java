@@ -230,6 +230,11 @@ final class ScriptedExports {
         }
 
         @Override
+        public void withdraw() {
+            throw new AssertionError("it has left the process");
+        }
+
+        @Override
         public void cancel() {
             answer.cancel();
         }

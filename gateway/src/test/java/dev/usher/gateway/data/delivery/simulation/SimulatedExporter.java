@@ -153,6 +153,11 @@ record SimulatedExporter(SimulatedProcess process) implements LogExporter {
         }
 
         @Override
+        public void withdraw() {
+            throw new AssertionError("it has left the process");
+        }
+
+        @Override
         public void cancel() {
             cancelled = true;
         }

@@ -130,7 +130,7 @@ public final class LogRequest extends OwnRequest {
                         0,
                         null);
         var failure = summary.failure();
-        handle.onEnded(result, failure != null && failure.isUnprocessed());
+        handle.onEnded(cancelled ? LogExporter.Answer.WITHDRAWN : result, failure != null && failure.isUnprocessed());
     }
 
     /// Stores confirm with 200 to 204. A login page, or a console at a wrong path, answers 200 and takes nothing.
@@ -160,10 +160,18 @@ public final class LogRequest extends OwnRequest {
                 words.isBlank() ? null : exchange().clean(words));
     }
 
+    void withdraw() {
+        if (!handle.wasSent() || exchange().pendingBytes() > 0) {
+            cancel();
+        }
+    }
+
     void cancel() {
         cancelled = true;
         if (started) {
             exchange().reject(RejectionCause.DIRECTOR_TIMEOUT);
+        } else {
+            handle.onEnded(LogExporter.Answer.WITHDRAWN, true);
         }
     }
 }

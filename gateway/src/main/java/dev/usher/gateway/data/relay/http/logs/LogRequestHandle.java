@@ -63,6 +63,15 @@ public final class LogRequestHandle implements LogExporter.Request {
     }
 
     @Override
+    public void withdraw() {
+        sender.execute(() -> {
+            if (request != null) {
+                request.withdraw();
+            }
+        });
+    }
+
+    @Override
     public synchronized void cancel() {
         cancelled = true;
         inProcess = false;
