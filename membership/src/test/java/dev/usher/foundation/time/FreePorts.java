@@ -76,7 +76,9 @@ public final class FreePorts {
     }
 
     private static boolean holdAll(List<Integer> ports) {
-        if (!Collections.disjoint(ports, udpPorts())) {
+        // A sidecar also claims the port after its own, so a file with two neighbours would be refused.
+        if (ports.stream().anyMatch(port -> isReserved(port - 1) || isReserved(port + 1))
+                || !Collections.disjoint(ports, udpPorts())) {
             return false;
         }
         var sockets = new HashMap<Integer, Socket>();
