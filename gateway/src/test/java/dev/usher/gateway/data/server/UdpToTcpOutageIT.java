@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// A gateway process sends numbered datagrams on to a real syslog-ng, whose source and destination have their defaults.
+///
+/// The spool grows by far more than a replay reads ahead before the pause counts as a failure. So the messages that the
+/// paused syslog-ng holds may come late ("Late failure" in Guarantees), in their own order. No other message may.
 @Tag("soak")
 @Isolated
 @Tag("devices")
@@ -56,7 +60,12 @@ class UdpToTcpOutageIT {
     private final AtomicInteger sent = new AtomicInteger();
     private final BitSet seen = new BitSet();
     private final int[] highest = new int[SOURCES];
+
+    /// For each source, the number that continues what the paused syslog-ng has written.
+    private final int[] nextHeld = new int[SOURCES];
+
     private int duplicates;
+    private int held;
     private int late;
 
     @AfterEach
@@ -86,6 +95,7 @@ class UdpToTcpOutageIT {
             }
 
             count("first");
+            Arrays.setAll(nextHeld, source -> highest[source] + SOURCES);
             count("second");
             assertNothingIsMissing(gateway.adminApi().metrics());
         }
@@ -93,18 +103,19 @@ class UdpToTcpOutageIT {
 
     private void assertNothingIsMissing(Map<String, Double> metrics) {
         long counted = sum(metrics, "usher_frames_total.*possibly_duplicated.*");
-        var result = "%d missing (%d dropped by the kernel, %d by the gateway), %d late, %d duplicates of %d counted"
+        var result = "%d missing (kernel %d, gateway %d), %d late, %d held and %d duplicates of %d counted"
                 .formatted(
                         TOTAL - seen.cardinality(),
                         sum(metrics, "usher_udp_drops_total.*"),
                         sum(metrics, "usher_ledger_messages.*dropped.*"),
                         late,
+                        held,
                         duplicates,
                         counted);
         System.out.println(result);
         assertThat(seen.nextClearBit(0)).as(result).isEqualTo(TOTAL);
         assertThat(late).as(result).isZero();
-        assertThat(counted).as(result).isGreaterThanOrEqualTo(duplicates);
+        assertThat(counted).as(result).isGreaterThanOrEqualTo(held + duplicates);
     }
 
     private ExternalProgram startSyslogNg(String name) throws IOException {
@@ -184,11 +195,22 @@ class UdpToTcpOutageIT {
         try (var lines = Files.lines(folder.resolve(name).resolve("messages"))) {
             lines.filter(line -> line.endsWith(PADDING)).forEach(line -> {
                 int number = Integer.parseInt(line, line.indexOf('#') + 1, line.length() - PADDING.length(), 10);
-                duplicates += seen.get(number) ? 1 : 0;
-                late += !seen.get(number) && number < highest[number % SOURCES] ? 1 : 0;
-                highest[number % SOURCES] = Math.max(highest[number % SOURCES], number);
-                seen.set(number);
+                onArrival(number, number % SOURCES);
             });
         }
+    }
+
+    private void onArrival(int number, int source) {
+        if (seen.get(number)) {
+            duplicates++;
+        } else if (number >= highest[source]) {
+            highest[source] = number;
+        } else if (number == nextHeld[source]) {
+            nextHeld[source] += SOURCES;
+            held++;
+        } else {
+            late++;
+        }
+        seen.set(number);
     }
 }

@@ -109,7 +109,6 @@ class SharedAddressIT {
     @Test
     @Order(2)
     void aKilledGatewayLosesTheAddress() {
-
         var outages = moveBy(() -> estate.gateway(master).signal("KILL"), PROMISE);
 
         estate.gateway(master).kill();
