@@ -72,7 +72,7 @@ class ListenerLoopIT {
                     "the reload is refused",
                     LIMIT,
                     () -> api.get("/api/v1/status").body().contains(REASON));
-            assertThat(gateway.process().output()).contains("found/found-127.0.0.1-" + port + " gets no traffic");
+            gateway.process().awaitOutput("found/found-127.0.0.1-" + port + " gets no traffic");
         }
     }
 

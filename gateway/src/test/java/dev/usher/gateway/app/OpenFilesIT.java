@@ -57,7 +57,7 @@ class OpenFilesIT {
     @Test
     void theExcessIsRefusedAndTheRestIsServed() throws IOException {
         var gateway = start(SYSLOG);
-        assertThat(gateway.output()).contains("ulimit -n (1024) leaves room for");
+        gateway.awaitOutput("ulimit -n (1024) leaves room for");
 
         var devices = connect(DEVICES);
 
@@ -66,7 +66,7 @@ class OpenFilesIT {
         lines.clear();
         // Without a priority, each Device needs a connection of its own.
         assertServed(devices, 1, "");
-        assertThat(gateway.output()).contains("allows no more connections").doesNotContain("Too many open files");
+        assertThat(gateway.awaitOutput("allows no more connections")).doesNotContain("Too many open files");
 
         for (var device : devices) {
             device.close();

@@ -69,14 +69,14 @@ class StoreOutageIT {
         try (var gateway = start(url).awaitReady()) {
             Eventually.holds("served from the store copy", LIMIT, () -> status(value) == 200);
             assertThat(status(TokenValue.generate(new SecureRandom()))).isEqualTo(401);
-            assertThat(gateway.process().output())
+            assertThat(gateway.process().awaitOutput("the store is unreachable"))
                     .containsOnlyOnce("the store is unreachable; its copy ")
                     .containsPattern("is served, confirmed at \\S+Z, \\d+ s ago")
                     .doesNotContain(value.reveal());
             var store = storeStatus(gateway);
             assertThat(store.getBoolean("reachable")).isFalse();
             assertThat(store.getString("problem")).contains("the gateway's log has the details");
-            assertThat(gateway.process().output()).contains("has it open");
+            gateway.process().awaitOutput("has it open");
             assertThat(store.getLong("copy_age_seconds")).isNotNegative();
             assertThat(gateway.adminApi().metrics())
                     .containsEntry("usher_store_reachable", 0.0)

@@ -1,12 +1,14 @@
 package dev.usher.gateway.testkit;
 
 import dev.usher.foundation.time.AotCacheFlags;
+import dev.usher.foundation.time.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ public final class JavaProcess implements AutoCloseable {
 
     /// JVM flags for small processes that start often.
     public static final List<String> SMALL_JVM_FLAGS = List.of("-Xmx48m", "-Xss256k");
+
+    private static final Duration OUTPUT_LIMIT = Duration.ofMinutes(2);
 
     private final Process process;
     private final Path log;
@@ -148,6 +152,17 @@ public final class JavaProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Waits until [#output] contains `text`, and returns it. A service queues its output, so a line can appear
+    /// later than the change that it reports.
+    public String awaitOutput(String text) {
+        try {
+            Eventually.holds("the output has " + text, OUTPUT_LIMIT, () -> output().contains(text));
+        } catch (AssertionError missing) {
+            throw new AssertionError(missing.getMessage() + "\n" + output(), missing);
+        }
+        return output();
     }
 
     @Override

@@ -67,18 +67,18 @@ class ConfigurationReloaderIT {
             assertThat(status("/two")).isEqualTo(404);
             assertThat(gateway.adminApi().get("/api/v1/clusters").status()).isEqualTo(200);
 
+            // If the watcher sees a change before the signal arrives, both reload. So no count is certain here.
             write(yaml -> withSecond(yaml, ALLOWS_ALL).replace("[CLUSTER_READ, ", "["));
             gateway.process().signal("HUP");
-            awaitAppliedReloads(gateway, 1);
+            gateway.process().awaitOutput("listener agents (routes), cluster two (new)");
 
             assertThat(status("/one")).isEqualTo(200);
             Eventually.holds("the new cluster is served", LIMIT, () -> status("/two") == 200);
             assertThat(gateway.adminApi().get("/api/v1/clusters").status()).isEqualTo(403);
-            assertThat(gateway.process().output()).contains("listener agents (routes), cluster two (new)");
 
             write(yaml -> yaml.replace(second(ALLOWS_ALL), second(ALLOWS_NOBODY)));
             gateway.process().signal("HUP");
-            awaitAppliedReloads(gateway, 2);
+            gateway.process().awaitOutput("configuration reloaded: cluster two (access)");
             assertThat(status("/two")).isEqualTo(403);
 
             assertThat(inFlight(gateway)).isEqualTo(1);
@@ -86,15 +86,13 @@ class ConfigurationReloaderIT {
             assertThat(readStatus(upload)).isEqualTo(200);
 
             gateway.process().signal("HUP");
-            awaitAppliedReloads(gateway, 3);
-            assertThat(gateway.process().output()).contains("; already applied at ");
+            gateway.process().awaitOutput("cluster two (access); already applied at ");
             assertThat(gateway.process().output()).doesNotContain("ERROR");
 
             write(yaml -> yaml.replace("format: json", "format: text"));
-            awaitRejectedReloads(gateway, 1);
+            gateway.process().awaitOutput("log: changed (needs a new process)");
             write(yaml -> yaml.replace("format: text", "format: json"));
-            awaitAppliedReloads(gateway, 4);
-            assertThat(gateway.process().output()).contains("configuration reloaded: nothing changed in the file");
+            gateway.process().awaitOutput("configuration reloaded: nothing changed in the file");
         }
     }
 
@@ -108,16 +106,16 @@ class ConfigurationReloaderIT {
                     .replace("name: it,", "names: it,")
                     .replace("services: {http:", "{http:"));
             awaitRejectedReloads(gateway, 1);
-            assertThat(gateway.process().output()).contains("names: unknown key", "clusters[0].directors[0]");
+            gateway.process().awaitOutput("names: unknown key");
+            gateway.process().awaitOutput("clusters[0].directors[0]");
             assertThat(configuration(gateway).getString("reload_problem")).contains("unknown key");
             assertThat(gateway.adminApi().metric("usher_config_last_reload_successful"))
                     .isZero();
             assertThat(status("/one")).isEqualTo(200);
 
-            Files.writeString(file(), original);
-            write(yaml -> withSecond(yaml, ALLOWS_ALL).replace("format: json", "format: text"));
+            write(_ -> withSecond(original, ALLOWS_ALL).replace("format: json", "format: text"));
             awaitRejectedReloads(gateway, 2);
-            assertThat(gateway.process().output()).contains("log: changed (needs a new process)");
+            gateway.process().awaitOutput("log: changed (needs a new process)");
             assertThat(status("/two")).isEqualTo(404);
             assertThat(configuration(gateway).getString("loaded_at")).isEqualTo(loaded);
 
@@ -127,6 +125,9 @@ class ConfigurationReloaderIT {
                     .isOne();
             assertThat(configuration(gateway).getString("reload_problem")).isNull();
             assertThat(status("/one")).isEqualTo(200);
+
+            gateway.process().signal("HUP");
+            awaitAppliedReloads(gateway, 2);
         }
     }
 
@@ -144,10 +145,7 @@ class ConfigurationReloaderIT {
 
             write(yaml -> yaml.replace(second(ALLOWS_NOBODY), "").replace(route("two"), ""));
             Eventually.holds("removed", LIMIT, () -> status("/two") == 404);
-            Eventually.holds(
-                    "the removal is logged",
-                    LIMIT,
-                    () -> gateway.process().output().contains("cluster two (removed)"));
+            gateway.process().awaitOutput("cluster two (removed)");
             assertThat(gateway.process().output()).doesNotContain("ERROR");
         }
     }

@@ -48,7 +48,7 @@ class ControlCertificateRenewalIT {
 
                 issueUnder("E6");
                 awaitLog(before.process(), "control: certificates reloaded");
-                assertThat(before.process().output()).contains("issued by CN=E6, before by CN=E5");
+                before.process().awaitOutput("issued by CN=E6, before by CN=E5");
                 before.process().terminate();
                 before.process().exitCode(60);
 
