@@ -1,5 +1,7 @@
 package dev.usher.gateway.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usher.foundation.time.AotCacheFlags;
 import dev.usher.foundation.time.Eventually;
 import java.io.File;
@@ -157,12 +159,10 @@ public final class JavaProcess implements AutoCloseable {
     /// Waits until [#output] contains `text`, and returns it. A service queues its output, so a line can appear
     /// later than the change that it reports.
     public String awaitOutput(String text) {
-        try {
-            Eventually.holds("the output has " + text, OUTPUT_LIMIT, () -> output().contains(text));
-        } catch (AssertionError missing) {
-            throw new AssertionError(missing.getMessage() + "\n" + output(), missing);
-        }
-        return output();
+        Eventually.holds(text, OUTPUT_LIMIT, () -> !alive() || output().contains(text));
+        var output = output();
+        assertThat(output).contains(text);
+        return output;
     }
 
     @Override

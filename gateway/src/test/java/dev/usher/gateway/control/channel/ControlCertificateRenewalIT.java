@@ -2,7 +2,6 @@ package dev.usher.gateway.control.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.JavaProcess;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A gateway's process with the files of an ACME client, which lack the root, and the processes of its sidecars.
 @Tag("soak")
 class ControlCertificateRenewalIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String CONNECTED = "connected to gateway ";
 
     private final LocalPorts ports = new LocalPorts();
@@ -43,21 +40,21 @@ class ControlCertificateRenewalIT {
             var pinned = Files.writeString(olderFolder.resolve("gateway-ca.crt"), first.caPem());
             try (var current = sidecar(currentFolder);
                     var older = sidecar(olderFolder)) {
-                awaitLog(current, CONNECTED + "before");
-                awaitLog(older, CONNECTED + "before");
+                current.awaitOutput(CONNECTED + "before");
+                older.awaitOutput(CONNECTED + "before");
 
                 issueUnder("E6");
-                awaitLog(before.process(), "control: certificates reloaded");
+                before.process().awaitOutput("control: certificates reloaded");
                 before.process().awaitOutput("issued by CN=E6, before by CN=E5");
                 before.process().terminate();
                 before.process().exitCode(60);
 
                 try (var _ = gateway("after")) {
-                    awaitLog(current, CONNECTED + "after");
-                    awaitLog(older, "is from no authority in ca_file " + pinned);
+                    current.awaitOutput(CONNECTED + "after");
+                    older.awaitOutput("is from no authority in ca_file " + pinned);
 
                     Files.writeString(pinned, root.caPem(), StandardOpenOption.APPEND);
-                    awaitLog(older, CONNECTED + "after");
+                    older.awaitOutput(CONNECTED + "after");
                 }
             }
         }
@@ -105,11 +102,5 @@ class ControlCertificateRenewalIT {
                 Usher.class,
                 "sidecar",
                 home.resolve("sidecar.yaml").toString());
-    }
-
-    private static void awaitLog(JavaProcess process, String text) {
-        Eventually.holds(
-                text, TIMEOUT, () -> !process.alive() || process.output().contains(text));
-        assertThat(process.output()).contains(text);
     }
 }
