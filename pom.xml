@@ -28,10 +28,10 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -47,7 +47,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <guava.version>33.7.2-jre</guava.version>
-    <nimbus-jose.version>10.10</nimbus-jose.version>
+    <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
