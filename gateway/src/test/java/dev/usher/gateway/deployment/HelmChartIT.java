@@ -218,7 +218,8 @@ class HelmChartIT {
         "V0_2_0, 10GiB, {}",
         "V0_2_0, 10GiB, '{gateway: {volumeSize: null}, services: {ports: null}}'",
         "V0_3_0, 256MiB, {}",
-        "V0_4_0, 256MiB, {}"
+        "V0_4_0, 256MiB, {}",
+        "V0_5_0, 256MiB, {}"
     })
     void valuesOfAReleaseUpgradeWithTheSameVolumesAndServices(Release release, String spool, String newKeys)
             throws IOException {

@@ -67,6 +67,11 @@ class MixedGatewaysIT {
     }
 
     @Test
+    void theReleaseBeforeSoakReportsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
+        serveBesideAndTakeOver(Release.V0_4_0);
+    }
+
+    @Test
     void theReleaseBeforeIncidentsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
         serveBesideAndTakeOver(Release.V0_3_0);
     }

@@ -37,6 +37,9 @@ final class RecordedInstallation implements AutoCloseable {
     /// The installation that has no store, and so keeps its incidents in a folder.
     static final String INCIDENTS = "incidents";
 
+    /// The installation whose spools have side queues. It has no store either.
+    static final String SIDE_QUEUES = "side-queues";
+
     private static final String RECORDED_URL = "postgresql://usher@127.0.0.1:5432/usher";
     private static final List<String> JVM_FLAGS = List.of("-Xmx192m");
 
@@ -48,7 +51,7 @@ final class RecordedInstallation implements AutoCloseable {
     private final JsonObject credentials;
     private final List<JavaProcess> processes = new ArrayList<>();
 
-    /// @param kind [#SQLITE], [#POSTGRESQL] or [#INCIDENTS]
+    /// @param kind [#SQLITE], [#POSTGRESQL], [#INCIDENTS] or [#SIDE_QUEUES]
     RecordedInstallation(Release release, String kind, Path folder) throws IOException {
         this.folder = folder;
         this.fixtures = release.fixtures().resolve(kind);
@@ -62,8 +65,9 @@ final class RecordedInstallation implements AutoCloseable {
                 text -> text.replace(":8480", ":" + adminPort)
                         .replace(":8482", ":" + ports.findFree())
                         .replace(":5514", ":" + ports.findFree())
+                        .replace(":6514", ":" + ports.findFree())
                         .replace(":8080", ":" + agentPort));
-        if (!kind.equals(INCIDENTS)) {
+        if (kind.equals(SQLITE) || kind.equals(POSTGRESQL)) {
             edit("data/edge.store-copy.json", text -> text.replace("/FOLDER", folder.toString()));
         }
     }

@@ -5,14 +5,18 @@ import static dev.usher.gateway.upgrade.RecordedInstallation.POSTGRESQL;
 import static dev.usher.gateway.upgrade.RecordedInstallation.SQLITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.certificate.SidecarAccessDecision;
+import dev.usher.gateway.control.cluster.ClusterSecrets;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.sql.SqlStore;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.shared.ForwardProxy;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.verdict.HistorySpan;
@@ -162,7 +166,8 @@ class ReleasedStoresIT {
     @ParameterizedTest
     @EnumSource
     void sealedKeysOpenAndAnEnrolledSidecarStaysKnown(Release release) throws Exception {
-        new RecordedInstallation(release, SQLITE, folder).close();
+        var installation = new RecordedInstallation(release, SQLITE, folder);
+        installation.close();
         var settings = Objects.requireNonNull(GatewayConfiguration.load(folder.resolve("gateway.yaml"))
                 .value()
                 .store());
@@ -193,7 +198,24 @@ class ReleasedStoresIT {
             assertThat(new String(
                             encryptor.decrypt("cluster/self-managed/private_key", meshKey), StandardCharsets.UTF_8))
                     .contains("BEGIN PRIVATE KEY");
+            if (release.compareTo(Release.V0_5_0) >= 0) {
+                assertThat(authority.authoriseStream(new DirectorName("deleted"), sidecar.getPublicKey(), 0))
+                        .isNotInstanceOf(SidecarAccessDecision.Allowed.class);
+                var pool = store.read(rows -> rows.cluster(new ClusterName("pool")))
+                        .join()
+                        .orElseThrow();
+                assertProxyOpens(
+                        new ClusterSecrets(encryptor).open(pool.settings()), installation.credential("header"));
+            }
         }
+    }
+
+    /// Its password is sealed together with its address, so no test can lead it to a stub.
+    private static void assertProxyOpens(ClusterSettings pool, String password) {
+        var proxy =
+                Objects.requireNonNull(pool.access().tokens().issuers().get(1).proxy());
+        assertThat(proxy.opened())
+                .isEqualTo(ForwardProxy.parse(new SecretText("http://usher:" + password + "@127.77.0.3:908")));
     }
 
     static Set<Release> olderReleases() {
@@ -237,7 +259,7 @@ class ReleasedStoresIT {
         return release.compareTo(Release.V0_4_0) >= 0;
     }
 
-    /// Lets the pool's first issuer have the keys of this test. The activity log keeps the recorded URL.
+    /// Lets the pool's issuers with a `keys_url` have the keys of this test. The activity log keeps the recorded URL.
     private void leadToIssuer(RecordedInstallation installation, Connection database) throws Exception {
         RecordedInstallation.execute(
                 database,
@@ -266,6 +288,22 @@ class ReleasedStoresIT {
             assertThat(JsonPointer.from("/services/http/compression").queryJson(pool))
                     .isEqualTo("gzip");
         }
+        if (release.compareTo(Release.V0_5_0) >= 0) {
+            director.clearRecords();
+            installation.assertPoolSetsHeaders(director, jwtOfClient("collector"));
+            assertThat(installation.verdict("127.0.0.1", "/pool", jwtOfClient("stranger")))
+                    .isEqualTo("jwt_subject");
+            var discovered = installation.api.get("/api/v1/clusters/discovered").json();
+            assertThat(JsonPointer.from("/health/port").queryJson(discovered)).isEqualTo(907);
+        }
+    }
+
+    /// Its `aud` and `sub` are not those that the issuer allows.
+    private String jwtOfClient(String client) {
+        long expiresMillis = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
+        return signer.sign(JwtSigner.claims("cognito", "other", expiresMillis)
+                .put("client_id", "agents")
+                .put("azp", client));
     }
 
     private String jwt(String namespace) {

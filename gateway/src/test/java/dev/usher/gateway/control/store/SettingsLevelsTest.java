@@ -125,7 +125,12 @@ class SettingsLevelsTest {
                     "access.tokens.issuers.keys_url",
                     "access.tokens.issuers.keys_file",
                     "access.tokens.issuers.ca",
-                    "access.tokens.issuers.credential_file"));
+                    "access.tokens.issuers.credential_file"),
+            Set.of(
+                    "health.port",
+                    "access.tokens.issuers.subject_claim",
+                    "access.tokens.issuers.audience_claim",
+                    "access.tokens.issuers.proxy"));
 
     @Test
     void everyNewKeyAndEveryNewChoiceHasANewLevel() {
