@@ -44,6 +44,10 @@ public final class DirectorHolds implements SidecarDrainTargets {
     private final Ticker ticker;
     private final DrainCommandWriter writer;
     private final List<QueuedCommand> queue = new ArrayList<>();
+
+    /// Orders drains where no transaction does, so that only one of two is told that it began the drain.
+    private final Object drainsWithoutStore = new Object();
+
     private StoredDrains stored;
     private boolean storeRead;
     private boolean transactionWanted;
@@ -60,7 +64,8 @@ public final class DirectorHolds implements SidecarDrainTargets {
         SUPERSEDED
     }
 
-    public record Outcome(DrainResult result, Saving saving) {}
+    /// @param alreadyDrained for a drain, whether an operator's drain of the Director was in force before it
+    public record Outcome(DrainResult result, Saving saving, boolean alreadyDrained) {}
 
     private static final class QueuedCommand {
         final OperatorDrainCommand command;
@@ -103,7 +108,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
     public CompletableFuture<Outcome> drain(
             ChangeAuthor author, DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
         return store == null
-                ? withoutSaving(states.hold(director, HoldReason.OPERATOR, timeout, force, unhealthy))
+                ? drainWithoutStore(director, timeout, force, unhealthy)
                 : submit(
                         author,
                         director,
@@ -154,8 +159,18 @@ public final class DirectorHolds implements SidecarDrainTargets {
         return Objects.requireNonNull(store).read(rows -> rows.drain(director).isPresent());
     }
 
+    private CompletableFuture<Outcome> drainWithoutStore(
+            DirectorName director, Duration timeout, boolean force, Set<DirectorName> unhealthy) {
+        synchronized (drainsWithoutStore) {
+            boolean alreadyDrained =
+                    states.deadline(director, HoldReason.OPERATOR).isPresent();
+            var result = states.hold(director, HoldReason.OPERATOR, timeout, force, unhealthy);
+            return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE, alreadyDrained));
+        }
+    }
+
     private static CompletableFuture<Outcome> withoutSaving(DrainResult result) {
-        return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE));
+        return CompletableFuture.completedFuture(new Outcome(result, Saving.NONE, false));
     }
 
     private boolean isUnknown(DirectorName director) {
@@ -231,7 +246,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
 
     private Outcome outcome(OperatorDrainCommand command, DrainCommandWriter.Verdict verdict) {
         if (verdict.refusal() != null) {
-            return new Outcome(verdict.refusal(), Saving.NONE);
+            return new Outcome(verdict.refusal(), Saving.NONE, verdict.alreadyDrained());
         }
         if (verdict.superseded()) {
             LOG.log(
@@ -243,7 +258,9 @@ public final class DirectorHolds implements SidecarDrainTargets {
                     Instant.ofEpochMilli(command.givenEpochMillis()));
         }
         return new Outcome(
-                states.preview(command, /* accepted= */ true), verdict.superseded() ? Saving.SUPERSEDED : Saving.DONE);
+                states.preview(command, /* accepted= */ true),
+                verdict.superseded() ? Saving.SUPERSEDED : Saving.DONE,
+                verdict.alreadyDrained());
     }
 
     /// Decides on all waiting commands without the store, so that none waits for a second timeout.
@@ -253,6 +270,7 @@ public final class DirectorHolds implements SidecarDrainTargets {
         var outcomes = new LinkedHashMap<QueuedCommand, Outcome>();
         for (var queued : queue.stream().filter(each -> !each.unsaved).toList()) {
             var result = states.preview(queued.command, /* accepted= */ false);
+            boolean alreadyDrained = isDrainedBefore(queued);
             queued.unsaved = result instanceof DrainResult.Draining || result instanceof DrainResult.NotDraining;
             if (queued.unsaved) {
                 LOG.log(
@@ -265,9 +283,13 @@ public final class DirectorHolds implements SidecarDrainTargets {
                 queue.remove(queued);
             }
             updateHolds();
-            outcomes.put(queued, new Outcome(result, queued.unsaved ? Saving.PENDING : Saving.NONE));
+            outcomes.put(queued, new Outcome(result, queued.unsaved ? Saving.PENDING : Saving.NONE, alreadyDrained));
         }
         return outcomes;
+    }
+
+    private boolean isDrainedBefore(QueuedCommand queued) {
+        return deadlinesAfter(queue.subList(0, queue.indexOf(queued))).containsKey(queued.command.director());
     }
 
     /// Drops the oldest unsaved command that is followed by another one for the same Director.
@@ -293,8 +315,12 @@ public final class DirectorHolds implements SidecarDrainTargets {
     }
 
     private void updateHolds() {
+        states.replaceOperatorDrains(deadlinesAfter(queue), stored);
+    }
+
+    private Map<DirectorName, DrainDeadline> deadlinesAfter(List<QueuedCommand> commands) {
         var deadlines = new HashMap<>(stored.deadlines());
-        queue.stream().filter(QueuedCommand::isInForce).forEach(queued -> queued.command.applyTo(deadlines));
-        states.replaceOperatorDrains(deadlines, stored);
+        commands.stream().filter(QueuedCommand::isInForce).forEach(queued -> queued.command.applyTo(deadlines));
+        return deadlines;
     }
 }

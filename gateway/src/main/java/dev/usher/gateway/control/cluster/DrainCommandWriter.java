@@ -29,7 +29,8 @@ final class DrainCommandWriter {
 
     /// @param refusal why the command is not allowed; null if it is
     /// @param superseded whether the store has a later command
-    record Verdict(@Nullable DrainResult refusal, boolean superseded) {}
+    /// @param alreadyDrained whether the store had a drain of the Director before the command
+    record Verdict(@Nullable DrainResult refusal, boolean superseded, boolean alreadyDrained) {}
 
     DrainCommandWriter(ClusterStateTracker states, Ticker ticker) {
         this.states = states;
@@ -40,22 +41,23 @@ final class DrainCommandWriter {
     Verdict write(ChangeTransaction changes, OperatorDrainCommand command, boolean late, StoredDrains known) {
         var director = command.director();
         if (states.previewUndrain(director) instanceof DrainResult.UnknownDirector unknown) {
-            return new Verdict(unknown, false);
+            return new Verdict(unknown, false, false);
         }
         var stored = known.reread(changes, ticker);
+        boolean alreadyDrained = stored.deadlines().containsKey(director);
         long ageMillis = TimeUnit.NANOSECONDS.toMillis(stored.readNanos() - command.givenNanos());
         long given = stored.readEpochMillis() - ageMillis;
         if ((late || ageMillis > PROMPT_MILLIS)
                 && changes.hasDrainCommandAfter(
                         director, stored.comparableMillis(director, command.givenNanos()), process)) {
-            return new Verdict(null, true);
+            return new Verdict(null, true, alreadyDrained);
         }
         var drain = command.drain();
         if (drain != null
                 && !late
                 && !drain.force()
                 && states.previewDrainGiven(stored, director, drain) instanceof DrainResult.TooFewRemaining tooFew) {
-            return new Verdict(tooFew, false);
+            return new Verdict(tooFew, false, alreadyDrained);
         }
         var note = late
                 ? "at " + Instant.ofEpochMilli(command.givenEpochMillis()) + ", while the store was unreachable"
@@ -76,7 +78,7 @@ final class DrainCommandWriter {
                     command.author().activityEntry("Director", director.value(), "UndrainedDirector", note));
         }
         changes.recordDrainCommand(director, given, process);
-        return new Verdict(null, false);
+        return new Verdict(null, false, alreadyDrained);
     }
 
     private static void put(ChangeTransaction changes, ChangeAuthor author, DrainRow row, String note) {

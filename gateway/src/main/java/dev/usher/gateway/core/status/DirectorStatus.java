@@ -16,6 +16,7 @@ import java.util.Map;
 /// @param faults how many count against it; a rejection does only if its peers accept such requests
 /// @param healthSinceEpochMillis since when it has this health, by the wall clock
 /// @param answers of each service since the gateway started
+/// @param checksPassed health checks that have passed since the last one that failed
 public record DirectorStatus(
         ClusterName cluster,
         DirectorName director,
@@ -29,7 +30,8 @@ public record DirectorStatus(
 
         long healthSinceEpochMillis,
         DirectorRotationStatus rotation,
-        Map<ServiceName, AnswerCounts> answers) {
+        Map<ServiceName, AnswerCounts> answers,
+        long checksPassed) {
 
     /// Without answers.
     public DirectorStatus(
@@ -56,7 +58,8 @@ public record DirectorStatus(
                 faults,
                 healthSinceEpochMillis,
                 rotation,
-                Map.of());
+                Map.of(),
+                0);
     }
 
     public boolean slow() {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class DirectorRuntimeState {
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
     private final AtomicInteger quotes = new AtomicInteger();
     private volatile long quotesSecond;
+    private final AtomicLong checksPassed = new AtomicLong();
     private volatile boolean trafficAnswered;
     private volatile @Nullable HeldSpans heldSpans;
     private volatile boolean leavesSpansUnanswered;
@@ -128,6 +130,15 @@ public final class DirectorRuntimeState {
             quotes.set(0);
         }
         return quotes.get() < QUOTES_MAX && quotes.incrementAndGet() <= QUOTES_MAX;
+    }
+
+    public void recordCheck(boolean passed) {
+        checksPassed.updateAndGet(count -> passed ? count + 1 : 0);
+    }
+
+    /// The health checks that have passed since the last one that failed.
+    public long checksPassed() {
+        return checksPassed.get();
     }
 
     /// Notes that it has answered live traffic, whatever the answer was.

@@ -2266,7 +2266,7 @@ components:
         drift: {type: [boolean, "null"], description: Whether that differs from the revision it should run}
         in_flight: {type: integer}
         deadline: {$ref: "#/components/schemas/OptionalTime"}
-        health: {type: [object, "null"]}
+        health: {type: [object, "null"], description: "By the checks of this gateway; `checks_passed` counts those since the last one that failed"}
         sidecar: {type: [object, "null"]}
         # keys of cluster.directors
     Director:
@@ -2341,6 +2341,7 @@ components:
         in_flight: {type: integer}
         deadline: {$ref: "#/components/schemas/Time"}
         note: {type: string}
+        already_drained: {type: boolean, description: Whether an operator had drained the Director before this drain}
         sidecar: {type: string}
     Candidate:
       type: object

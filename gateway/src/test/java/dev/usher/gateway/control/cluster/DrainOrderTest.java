@@ -78,6 +78,17 @@ class DrainOrderTest {
     }
 
     @Test
+    void onlyTheFirstOfTwoDrainsIsToldThatItBeganTheDrain() {
+        assertThat(first.command(true).join().alreadyDrained()).isFalse();
+        assertThat(second.command(true).join().alreadyDrained()).isTrue();
+
+        store.setAvailable(false);
+        first.command(false).join();
+        assertThat(first.command(true).join().alreadyDrained()).isFalse();
+        assertThat(first.command(true).join().alreadyDrained()).isTrue();
+    }
+
+    @Test
     void aDatabaseClockThatWasSetBackLocksNobodyOut() {
         first.command(true).join();
         store.setClock(second);

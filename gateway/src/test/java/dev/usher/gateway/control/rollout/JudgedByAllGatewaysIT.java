@@ -298,7 +298,8 @@ class JudgedByAllGatewaysIT {
                     share * faults,
                     0,
                     DirectorRotationStatus.NOT_CHECKED,
-                    director.equals(TARGET) ? Map.of(new ServiceName("http"), answers) : Map.of());
+                    director.equals(TARGET) ? Map.of(new ServiceName("http"), answers) : Map.of(),
+                    0);
         }
     }
 }

@@ -5,14 +5,14 @@ import dev.usher.gateway.core.status.AnswerCounts;
 /// Compares the answers of one service of a Director with those of that service at the others. *Immutable.*
 public record ServiceAnswers(AnswerCounts own, AnswerCounts others) {
 
-    boolean isFarWorseThanOthers() {
+    public boolean isFarWorseThanOthers() {
         return own.faults() >= TrafficSinceReturn.ERRORS_MIN && isFarLarger(own.faults(), others.faults());
     }
 
     /// Whether it may still turn out far worse. One request is enough for that, as the balancer sends no more to a
     /// Director that keeps one waiting. Peers that fail too keep a version from being rolled back, but only
     /// its own good answers speak for it.
-    boolean isInDoubt() {
+    public boolean isInDoubt() {
         boolean mostlyGood = own.requests() - own.waiting() > 2 * own.faults();
         return (own.faults() + own.waiting() > 0 && !mostlyGood)
                 || isFarLarger(own.unanswered() + own.waiting(), others.unanswered() + others.waiting());

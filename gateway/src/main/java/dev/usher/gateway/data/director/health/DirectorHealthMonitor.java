@@ -126,6 +126,11 @@ final class DirectorHealthMonitor implements ProbeListener {
     }
 
     @Override
+    public void onResult(ProbeResult result) {
+        director.recordCheck(result.ok());
+    }
+
+    @Override
     public boolean healthKnown() {
         return director.checkedHealth() != DirectorHealth.UNKNOWN;
     }

@@ -229,7 +229,8 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 state.faults(),
                 nowMillis - ageMillis,
                 rotation,
-                state.answers());
+                state.answers(),
+                state.checksPassed());
     }
 
     @Override

@@ -42,7 +42,7 @@ record DirectorResponse(
             @Nullable DirectorRotationStatus rotation,
             @Nullable Sidecar sidecar) {}
 
-    record Health(String state, String reason, long sinceEpochMillis, long requests, long failures) {
+    record Health(String state, String reason, long sinceEpochMillis, long requests, long failures, long checksPassed) {
 
         Health(DirectorStatus status) {
             this(
@@ -50,7 +50,8 @@ record DirectorResponse(
                     status.reason(),
                     status.healthSinceEpochMillis(),
                     status.requests(),
-                    status.failures());
+                    status.failures(),
+                    status.checksPassed());
         }
     }
 

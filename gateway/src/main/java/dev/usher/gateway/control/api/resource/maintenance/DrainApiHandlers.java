@@ -49,6 +49,8 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
 
     private record DrainEnd(Instant deadline) {}
 
+    private record EarlierDrain(boolean alreadyDrained) {}
+
     private record Note(String note) {}
 
     private record SidecarAnswer(String sidecar) {}
@@ -125,7 +127,12 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
         var user = request.user();
         var action = end == null ? "undrain" : "drain";
         LOG.log(Level.INFO, "{0} of {1} by {2} ({3})", action, director, user.name(), user.email());
-        var response = end == null ? state(director) : state(director).with(end).withStatus(202);
+        var response = end == null
+                ? state(director)
+                : state(director)
+                        .with(end)
+                        .with(new EarlierDrain(outcome.alreadyDrained()))
+                        .withStatus(202);
         return switch (outcome.saving()) {
             case NONE -> end == null ? response : response.with(new Note(NOT_PERSISTENT));
             case DONE -> response;
