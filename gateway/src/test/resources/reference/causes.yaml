@@ -72,8 +72,8 @@ meanings:
   cluster_disabled: The route leads to a cluster that an operator has disabled.
   connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
-  director_drained: The Director was drained, by an operator or for a rolling update, and the exchange had not ended by itself. WebSockets are closed when the drain begins, and requests are cut at its deadline.
-  director_reset: The Director closed the connection before its response was complete, sent an invalid response, or was found to be down while it had the exchange.
+  director_drained: The gateway has ended the exchange because its Director was drained, was removed, has another address, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.
+  director_reset: The Director closed the connection before its response was complete, sent an invalid response, or became unreachable, so that the gateway cut the exchange.
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
   director_without_http2: The request needs HTTP/2, as every gRPC call does, and the Director's service does not speak it. This does not count as a failure of the Director.
@@ -106,7 +106,7 @@ meanings:
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
   rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is not relayed.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load.
-  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, its Director was removed, or a header that the service sets has another value.
+  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.
   slow_client: The client sent its request body more slowly than `timeouts.body` and `limits.min_body_rate` allow, or left the response unread for longer than `timeouts.read`.
   source_limit: The client's address already has as many connections as `limits.connections_per_source` allows, or as many UDP sessions as `limits.sessions_per_source` allows. Concurrent HTTP/2 requests count like connections.
@@ -129,7 +129,7 @@ remedies:
   cluster_disabled: Run `usher enable cluster NAME`, or route the clients to another cluster.
   connection_limit: Compare `usher_listener_connections` or `usher_udp_sessions` with the limit. Raise the limit, together with the process's limit of open files, or add a gateway.
   director_connect_failed: Check with `usher get directors` that the Director is up, that the port of its service is right, and that no firewall is in between.
-  director_drained: Nothing, if the client reconnects or retries, as it then reaches another Director. To give long requests more time, raise `--timeout` of `usher drain` or `update.drain_timeout`.
+  director_drained: Nothing, if the client reconnects or retries, as it then reaches another Director. To give long requests more time, raise `--timeout` of `usher drain`, `update.drain_timeout` or `gateway.shutdown.drain_timeout`.
   director_reset: Read the log of the Director that the access log names; look for a crash, a restart or a limit of its own. The Director may have processed the request, so a retry can deliver the data twice.
   director_timeout: Check the load of the Director and of whatever it writes to. If it normally needs this long, raise `timeouts.response`, or `messages.queue_timeout` for syslog.
   director_tls_failed: Read `detail` in the access log, and compare `ca` and `server_name` in `services.NAME.tls` of the cluster with the Director's certificate. If the Director asks for a client certificate, set `gateway.client_certificate`.

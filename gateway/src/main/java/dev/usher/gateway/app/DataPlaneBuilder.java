@@ -6,10 +6,10 @@ import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.app.reload.DataPlaneListeners;
 import dev.usher.gateway.app.reload.ListenerChange;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.director.DirectorDrainer;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.ListenerLoopGuard;
@@ -79,8 +79,8 @@ final class DataPlaneBuilder {
             builtDataPlane.resultNow().rebalancer().onDirectorChanged();
             onDirectorChange.get().run();
         };
-        BiConsumer<DirectorRuntimeState, RejectionCause> onDown =
-                (director, cause) -> builtDataPlane.resultNow().cut(director, cause);
+        BiConsumer<DirectorRuntimeState, DirectorOutage> onDown =
+                (director, outage) -> builtDataPlane.resultNow().onDown(director, outage);
         var health = new HealthMonitor(directorStates, reportChange, ticker, timers, onDown, clientCertificate);
         context.onStop(health::close);
         var watchdog = EventLoopWatchdog.of(eventLoops);
@@ -101,6 +101,7 @@ final class DataPlaneBuilder {
                 new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
         var loopGuard = new ListenerLoopGuard(context.configuration().listeners(), directorStates, reportChange);
         loopGuard.start(timers);
+        snapshots.beforePublished(health::carryHealthOver);
         snapshots.onPublished(loopGuard::apply);
         snapshots.onPublished(health::apply);
         snapshots.onPublished(drainer::apply);
@@ -148,6 +149,7 @@ final class DataPlaneBuilder {
                 settings.explainHistory(),
                 tracer,
                 new SpoolOwner(settings.name(), settings.dataDir(), context.file()),
-                true);
+                true,
+                () -> context.configuration().gateway().drainTimeout());
     }
 }

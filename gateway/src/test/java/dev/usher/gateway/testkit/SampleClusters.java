@@ -159,7 +159,7 @@ public final class SampleClusters {
     public static List<Director> poolDirectors(int count) {
         return directors(count).stream()
                 .map(each -> new Director(
-                        each.cluster(), each.settings(), each.eligibility(), 0, false, Director.Membership.POOL))
+                        each.cluster(), each.settings(), each.eligibility(), 0, false, Director.Membership.POOL, false))
                 .toList();
     }
 }

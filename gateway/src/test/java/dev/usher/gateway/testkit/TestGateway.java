@@ -27,6 +27,7 @@ import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.director.DirectorDrainer;
 import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
@@ -109,7 +110,7 @@ public final class TestGateway implements AutoCloseable {
         this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor = new HealthMonitor(
-                directorStates, this::onDirectorChanged, ticker, Timers.on(scheduler), this::cutExchanges, null);
+                directorStates, this::onDirectorChanged, ticker, Timers.on(scheduler), this::onDown, null);
         this.dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots,
@@ -125,7 +126,8 @@ public final class TestGateway implements AutoCloseable {
                                 options.explainHistory,
                                 options.tracer,
                                 new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")),
-                                options.checksHold)),
+                                options.checksHold,
+                                () -> Duration.ofSeconds(30))),
                 new NettyResources(
                         acceptors,
                         eventLoops,
@@ -142,6 +144,7 @@ public final class TestGateway implements AutoCloseable {
         dataPlane.startLimits(Timers.on(scheduler));
         dataPlane.rebalancer().start(Timers.on(scheduler));
         if (options.healthChecksEnabled) {
+            snapshots.beforePublished(healthMonitor::carryHealthOver);
             snapshots.onPublished(healthMonitor::apply);
         }
         publish(_ -> options.snapshot(LISTENER));
@@ -158,8 +161,8 @@ public final class TestGateway implements AutoCloseable {
         }
     }
 
-    private void cutExchanges(DirectorRuntimeState director, RejectionCause cause) {
-        dataPlane.cut(director, cause);
+    private void onDown(DirectorRuntimeState director, DirectorOutage outage) {
+        dataPlane.onDown(director, outage);
     }
 
     private EndpointFailureListener endpointObserver() {
@@ -330,7 +333,7 @@ public final class TestGateway implements AutoCloseable {
         dataPlane.rebalancer().onDirectorChanged();
     }
 
-    /// Marks `director` down, as failed health checks do, and cuts its exchanges.
+    /// Marks `director` down, as checks do that cannot reach it, and cuts its exchanges.
     ///
     /// @return how many were cut
     public int markDown(StubDirector director, RejectionCause cause) {

@@ -238,6 +238,9 @@ public final class PeriodicProbe implements RepeatedCheck {
             listener.onResult(result);
             if (evidence.health() != before) {
                 listener.onHealthChanged(evidence.health(), result);
+            } else if (before == ProbedHealth.DOWN
+                    && (result.cause() == Cause.UNREACHABLE || result.cause() == Cause.TIMEOUT && evidence.silent())) {
+                listener.onUnansweredWhileDown(result);
             }
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Listener of health checks threw an exception; checks continue.", e);

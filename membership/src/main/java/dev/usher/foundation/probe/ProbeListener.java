@@ -11,6 +11,10 @@ public interface ProbeListener {
     /// Called after each check, before [#onHealthChanged].
     default void onResult(ProbeResult result) {}
 
+    /// Called after [#onResult] when a target that was down already has not been reached, or has answered neither the
+    /// check nor traffic for the silence timeout.
+    default void onUnansweredWhileDown(ProbeResult result) {}
+
     /// Whether the target has answered live traffic since the previous call. Then it is not silent, although a check
     /// may have timed out.
     default boolean takeTrafficAnswered() {

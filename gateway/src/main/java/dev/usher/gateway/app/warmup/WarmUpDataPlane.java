@@ -137,7 +137,8 @@ final class WarmUpDataPlane implements AutoCloseable {
                 settings.explainHistory(),
                 null,
                 new SpoolOwner(settings.name(), settings.dataDir(), Path.of("warm-up")),
-                false);
+                false,
+                settings::drainTimeout);
         var dataPlane = new DataPlane(
                 new DataPlaneDependencies(
                         snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options),

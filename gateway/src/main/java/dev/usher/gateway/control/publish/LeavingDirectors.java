@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the Directors that were removed from a pool in the snapshot until they are drained.
+/// Keeps the Directors that were removed from a cluster of any kind in the snapshot until they are drained.
 ///
 /// A drain begins once a remaining Director can take the traffic, so that replacing all at once fails no request.
 /// *Confined to one thread at a time.*
 public final class LeavingDirectors {
-    /// For each pool. Beyond it, those that left first are dropped, which cuts their exchanges.
+    /// For each cluster. Beyond it, those that left first are dropped, which cuts their exchanges.
     static final int COUNT_MAX = 256;
 
     private static final System.Logger LOG = System.getLogger(LeavingDirectors.class.getName());
@@ -53,9 +53,6 @@ public final class LeavingDirectors {
 
     /// The Directors of a cluster's next snapshot. Those that may be picked come first, as only 64 get an index.
     List<Director> addTo(Cluster before, List<Director> members) {
-        if (before.directors().stream().allMatch(each -> each.membership() == Director.Membership.CLUSTER)) {
-            return members;
-        }
         long now = ticker.nanos();
         var names = members.stream().map(Director::name).collect(Collectors.toSet());
         var removed = before.directors().stream()

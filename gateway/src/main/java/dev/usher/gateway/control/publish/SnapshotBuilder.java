@@ -156,7 +156,7 @@ public final class SnapshotBuilder {
     private Director director(ClusterSettings cluster, DirectorSettings settings) {
         boolean local = !localZone.isEmpty() && localZone.equals(settings.zone());
         var membership = cluster.type() == ManagementMode.POOL ? Director.Membership.POOL : Director.Membership.CLUSTER;
-        return new Director(cluster.name(), settings, Director.Eligibility.ELIGIBLE, 0, local, membership);
+        return new Director(cluster.name(), settings, Director.Eligibility.ELIGIBLE, 0, local, membership, false);
     }
 
     private static Token token(AccessTokenSettings settings) {

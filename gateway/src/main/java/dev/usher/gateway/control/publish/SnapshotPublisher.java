@@ -49,7 +49,7 @@ public final class SnapshotPublisher {
         });
     }
 
-    /// Drains the Directors that are removed from a pool from now on.
+    /// Drains the Directors that are removed from a cluster from now on.
     public synchronized void drainRemoved(LeavingDirectors directors, Timers timers) {
         leaving = directors;
         whileLeaving = new OnDemandTask(timers, LEAVING_INTERVAL, () -> {

@@ -11,6 +11,7 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.core.status.DirectorRosterEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -96,6 +97,12 @@ final class SnapshotStateMerger {
     private static Director withCurrentState(Director director, @Nullable DirectorWithCurrentState view) {
         if (view == null) {
             return director;
+        }
+        var entry = view.rosterEntry();
+        if (view.eligibility() == Eligibility.WITHDRAWN_BY_SIDECAR
+                && entry != null
+                && entry.state() == DirectorRosterEntry.State.UNHEALTHY) {
+            return director.asReportedUnhealthy();
         }
         var drain = view.drain();
         return view.eligibility() == Eligibility.DRAINING && drain != null

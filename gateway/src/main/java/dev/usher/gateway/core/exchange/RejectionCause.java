@@ -43,7 +43,7 @@ public enum RejectionCause {
     /// The Director does not speak HTTP/2, which the request needs. It may serve others well, so this is not its
     /// failure.
     DIRECTOR_WITHOUT_HTTP2,
-    /// The Director closed the connection early, sent an invalid response, or was found down while it had
+    /// The Director closed the connection early, sent an invalid response, or became unreachable while it had
     /// the request.
     DIRECTOR_RESET,
     /// The Director was drained, and the exchange had not ended by itself.

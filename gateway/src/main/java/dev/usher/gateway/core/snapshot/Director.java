@@ -13,13 +13,16 @@ import java.util.Map;
 /// @param drainUntilNanos for [Eligibility#DRAINING], when exchanges still in flight are cut, by the
 /// monotonic clock; 0 otherwise
 /// @param inLocalZone whether it is in this gateway's zone
+/// @param reportedUnhealthy whether it is [Eligibility#WITHDRAWN_BY_SIDECAR] only because of the sidecar's health
+/// checks
 public record Director(
         ClusterName cluster,
         DirectorSettings settings,
         Eligibility eligibility,
         long drainUntilNanos,
         boolean inLocalZone,
-        Membership membership) {
+        Membership membership,
+        boolean reportedUnhealthy) {
 
     /// A Director of a cluster with sidecars.
     public Director(
@@ -28,7 +31,7 @@ public record Director(
             Eligibility eligibility,
             long drainUntilNanos,
             boolean inLocalZone) {
-        this(cluster, settings, eligibility, drainUntilNanos, inLocalZone, Membership.CLUSTER);
+        this(cluster, settings, eligibility, drainUntilNanos, inLocalZone, Membership.CLUSTER, false);
     }
 
     public DirectorName name() {
@@ -56,15 +59,25 @@ public record Director(
     public Director withEligibility(Eligibility other, long otherDrainUntilNanos) {
         return eligibility == other && drainUntilNanos == otherDrainUntilNanos
                 ? this
-                : new Director(cluster, settings, other, otherDrainUntilNanos, inLocalZone, membership);
+                : new Director(cluster, settings, other, otherDrainUntilNanos, inLocalZone, membership, false);
+    }
+
+    public Director asReportedUnhealthy() {
+        return new Director(cluster, settings, Eligibility.WITHDRAWN_BY_SIDECAR, 0, inLocalZone, membership, true);
+    }
+
+    /// Whether it belongs to a pool, or is leaving one.
+    public boolean isOfPool() {
+        return membership == Membership.POOL || membership == Membership.LEAVING_POOL;
     }
 
     public boolean isLeaving() {
-        return membership == Membership.LEAVING_POOL;
+        return membership == Membership.LEAVING_POOL || membership == Membership.LEAVING_CLUSTER;
     }
 
     public Director asLeaving() {
-        return new Director(cluster, settings, eligibility, drainUntilNanos, inLocalZone, Membership.LEAVING_POOL);
+        var leaving = isOfPool() ? Membership.LEAVING_POOL : Membership.LEAVING_CLUSTER;
+        return new Director(cluster, settings, eligibility, drainUntilNanos, inLocalZone, leaving, false);
     }
 
     public enum Membership {
@@ -72,7 +85,9 @@ public record Director(
         POOL,
         /// It was removed from its pool, and stays in the snapshot until it is drained. Another cluster may have a
         /// Director of that name meanwhile.
-        LEAVING_POOL
+        LEAVING_POOL,
+        /// The same for a cluster with sidecars.
+        LEAVING_CLUSTER
     }
 
     /// Whether operators and the Director's sidecar allow it to be picked.

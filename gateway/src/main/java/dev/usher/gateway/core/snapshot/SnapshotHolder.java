@@ -9,6 +9,7 @@ public final class SnapshotHolder {
 
     private volatile ConfigurationSnapshot current = ConfigurationSnapshot.EMPTY;
     private volatile long appliedVersion;
+    private volatile Consumer<ConfigurationSnapshot> preparation = _ -> {};
     private final CopyOnWriteArrayList<Consumer<ConfigurationSnapshot>> subscribers = new CopyOnWriteArrayList<>();
 
     public ConfigurationSnapshot current() {
@@ -27,12 +28,18 @@ public final class SnapshotHolder {
             throw new IllegalArgumentException(
                     "version: " + next.version() + " (expected: above " + current.version() + ")");
         }
+        preparation.accept(next);
         current = next;
         try {
             subscribers.forEach(subscriber -> subscriber.accept(next));
         } finally {
             appliedVersion = next.version();
         }
+    }
+
+    /// Sets what is called with each new snapshot before any reader can see it; it must not block.
+    public void beforePublished(Consumer<ConfigurationSnapshot> action) {
+        preparation = action;
     }
 
     /// Calls `subscriber` with each new snapshot from now on, on the publishing thread; it must not block.

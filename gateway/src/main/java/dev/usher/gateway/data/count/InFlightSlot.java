@@ -2,6 +2,7 @@ package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
+import org.jspecify.annotations.Nullable;
 
 /// The place that an exchange takes in a Director's in-flight count, from [#acquire] until its release.
 /// *Confined to one event loop.*
@@ -13,6 +14,7 @@ public final class InFlightSlot {
     private boolean idle;
     private boolean waiting;
     private boolean counted = true;
+    private @Nullable Long drainStartNanos;
     private long sentBytes;
     private long receivedBytes;
 
@@ -69,6 +71,20 @@ public final class InFlightSlot {
             waiting = nowWaiting;
             endpoint.countWaiting(nowWaiting ? 1 : -1);
         }
+    }
+
+    /// Notes whether the exchange should leave its endpoint.
+    public void setDraining(boolean draining, long nowNanos) {
+        if (!draining) {
+            drainStartNanos = null;
+        } else if (drainStartNanos == null) {
+            drainStartNanos = nowNanos;
+        }
+    }
+
+    /// For how long it should have left; -1 if it may stay.
+    public long drainedNanos(long nowNanos) {
+        return drainStartNanos == null ? -1 : nowNanos - drainStartNanos;
     }
 
     public DirectorRuntimeState director() {

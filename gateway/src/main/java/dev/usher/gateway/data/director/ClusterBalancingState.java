@@ -20,6 +20,7 @@ public final class ClusterBalancingState {
     private final List<Director> directors;
     private final DirectorRuntimeState[] directorStates;
     private final long eligible;
+    private final long reportedUnhealthy;
     private final ClusterRuntimeState shared;
 
     public ClusterBalancingState(Cluster cluster, DirectorStateRegistry registry) {
@@ -31,6 +32,7 @@ public final class ClusterBalancingState {
                 : cluster.directors();
         this.directorStates = directors.stream().map(registry::of).toArray(DirectorRuntimeState[]::new);
         this.eligible = matching(director -> director.eligibility() == Eligibility.ELIGIBLE);
+        this.reportedUnhealthy = matching(Director::reportedUnhealthy);
     }
 
     /// The Directors that pass `test`, as a bit set of their indexes.
@@ -114,6 +116,17 @@ public final class ClusterBalancingState {
         return bits;
     }
 
+    /// The unhealthy Directors that take the requests which no candidate can.
+    long lastResorts() {
+        long found = 0;
+        for (long bits = withHealth(eligible, DirectorHealth.DOWN) | reportedUnhealthy; bits != 0; bits &= bits - 1) {
+            if (directorStates[Long.numberOfTrailingZeros(bits)].isLastResort()) {
+                found |= Long.lowestOneBit(bits);
+            }
+        }
+        return found;
+    }
+
     /// Those of `directors` whose health checks have found `health`.
     public long withHealth(long directors, DirectorHealth health) {
         long found = 0;
@@ -146,7 +159,7 @@ public final class ClusterBalancingState {
 
     /// Whether a Director lacks only its first health check.
     public boolean anyEligibleUnchecked() {
-        return withHealth(eligible, DirectorHealth.UNKNOWN) != 0;
+        return (eligible & unchecked()) != 0;
     }
 
     /// Whether some Director has not been checked yet.
@@ -160,7 +173,7 @@ public final class ClusterBalancingState {
     }
 
     private long unchecked() {
-        return withHealth(all(), DirectorHealth.UNKNOWN);
+        return withHealth(all(), DirectorHealth.UNKNOWN) | withHealth(all(), DirectorHealth.MOVED);
     }
 
     /// The position of the next exchange: one more with each call, never negative.

@@ -4,6 +4,9 @@ package dev.usher.gateway.data.director;
 public enum DirectorHealth {
     /// Not checked yet; gets no exchanges.
     UNKNOWN("unknown"),
+    /// It passed its checks at its former address or port, and has not been checked at the new one. It keeps its
+    /// exchanges, and gets new ones only if no other Director answers.
+    MOVED("unknown"),
     /// Health checks pass.
     UP("healthy"),
 
@@ -14,8 +17,8 @@ public enum DirectorHealth {
     SILENT("slow"),
     /// Health checks pass, but live traffic has ejected a service that refused connections or failed.
     EJECTED("ejected"),
-    /// Several health checks in a row failed, or it was silent for too long; gets no exchanges, and those in flight
-    /// were cut.
+    /// Several health checks in a row failed, or it was silent for too long; gets new exchanges only as a
+    /// [last resort][DirectorRuntimeState#isLastResort].
     DOWN("unhealthy");
 
     private final String label;

@@ -59,8 +59,17 @@ public final class DirectorPicker {
 
     /// The one way to a Director, for HTTP, TCP, UDP and `explain`. A Director keeps the first reason against it.
     public DirectorChoice choose(DirectorQuery query) {
+        var cluster = service.cluster();
+        var choice = chooseAmong(cluster.candidates(), query);
+        // Messages wait in their queues instead. The second choice also sees a Director that has just recovered.
+        return choice.remaining() != 0 || query.traffic == Traffic.MESSAGES
+                ? choice
+                : chooseAmong(cluster.lastResorts() | cluster.candidates(), query);
+    }
+
+    private DirectorChoice chooseAmong(long candidates, DirectorQuery query) {
         var traffic = query.traffic;
-        var choice = service.startChoice(query.failed);
+        var choice = service.startChoice(candidates, query.failed);
         if (traffic == Traffic.TRACE_PART) {
             choice.excludeAllBut(query.traceOwner, ExclusionReason.OTHER_TRACE);
         }

@@ -45,6 +45,7 @@ public final class DirectorRuntimeState {
     private volatile long quotesSecond;
     private final AtomicLong checksPassed = new AtomicLong();
     private volatile boolean trafficAnswered;
+    private volatile boolean lastResort;
     private volatile @Nullable HeldSpans heldSpans;
     private volatile boolean leavesSpansUnanswered;
 
@@ -200,9 +201,18 @@ public final class DirectorRuntimeState {
     /// ([EndpointOutlierDetector#selectable]).
     public boolean passesHealthChecks() {
         return switch (healthCheckStatus.health) {
-            case UP, SLOW, SILENT -> true;
+            case UP, SLOW, SILENT, MOVED -> true;
             case UNKNOWN, EJECTED, DOWN -> false;
         };
+    }
+
+    /// Whether it may get requests that nobody else can take, even if it is unhealthy.
+    public boolean isLastResort() {
+        return lastResort;
+    }
+
+    public void setLastResort(boolean allowed) {
+        lastResort = allowed;
     }
 
     /// Its health by health checks alone.
@@ -256,9 +266,9 @@ public final class DirectorRuntimeState {
         return endpoints.computeIfAbsent(address, key -> new EndpointHealth(this, key));
     }
 
-    /// Removes endpoints that `director`, as it is now, no longer has.
-    public void retainEndpointsOf(Director director) {
-        endpoints
+    /// Removes endpoints that `director`, as it is now, no longer has, and returns whether there were any.
+    public boolean retainEndpointsOf(Director director) {
+        return endpoints
                 .keySet()
                 .removeIf(address -> !address.host().equals(director.address())
                         || !Objects.equals(director.services().get(address.service()), address.port()));

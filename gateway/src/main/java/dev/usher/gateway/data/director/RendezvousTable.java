@@ -30,7 +30,7 @@ final class RendezvousTable {
 
     RendezvousTable(ServiceRotation service, Supplier<int[]> shares) {
         var directors = service.cluster().directors();
-        boolean pool = directors.stream().anyMatch(director -> director.membership() != Director.Membership.CLUSTER);
+        boolean pool = directors.stream().anyMatch(Director::isOfPool);
         this.shares = shares;
         this.buckets = pool ? POOL_BUCKETS : CLUSTER_BUCKETS;
         this.nameHashes = directors.stream()

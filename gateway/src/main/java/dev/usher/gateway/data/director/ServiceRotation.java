@@ -58,8 +58,11 @@ public final class ServiceRotation {
     ///
     /// @param tried those that must not be picked again
     public DirectorChoice startChoice(long tried) {
+        return startChoice(cluster.candidates(), tried);
+    }
+
+    DirectorChoice startChoice(long candidates, long tried) {
         var choice = new DirectorChoice(cluster, shares);
-        long candidates = cluster.candidates();
         for (long out = choice.remaining() & ~candidates; out != 0; out &= out - 1) {
             choice.exclude(Long.lowestOneBit(out), cluster.reasonAgainst(Long.numberOfTrailingZeros(out)));
         }
@@ -88,13 +91,19 @@ public final class ServiceRotation {
 
     /// The same for syslog messages and datagrams, which wait in their queues while all Directors are silent.
     public void applyPreferencesForMessages(DirectorChoice choice) {
+        choice.exclude(cluster.withHealth(choice.remaining(), DirectorHealth.MOVED), ExclusionReason.NOT_CHECKED);
         choice.excludeAllBut(fastEnough(choice.remaining()), ExclusionReason.SLOW);
         applyWeightsAndZones(choice);
     }
 
     /// Excludes slow and silent Directors, as long as enough others remain.
     public void applySlowness(DirectorChoice choice) {
-        choice.prefer(fastEnough(choice.remaining()), ExclusionReason.SLOW);
+        long fast = fastEnough(choice.remaining());
+        if (fast != 0) {
+            choice.exclude(
+                    cluster.withHealth(choice.remaining() & ~fast, DirectorHealth.MOVED), ExclusionReason.NOT_CHECKED);
+            choice.excludeAllBut(fast, ExclusionReason.SLOW);
+        }
     }
 
     /// Those of `directors` that are well, and below the panic threshold the slow ones too. Silent ones do not count,
@@ -137,7 +146,7 @@ public final class ServiceRotation {
         for (long bits = slow; bits != 0; bits &= bits - 1) {
             owners |= endpoints.selectable(Long.lowestOneBit(bits));
         }
-        return owners;
+        return owners == 0 ? endpoints.selectable(cluster.lastResorts()) : owners;
     }
 
     private long byWeights(long healthy) {

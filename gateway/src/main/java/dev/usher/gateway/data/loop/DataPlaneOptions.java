@@ -3,7 +3,9 @@ package dev.usher.gateway.data.loop;
 import dev.usher.gateway.core.config.process.LoadSheddingSettings;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.observability.RequestTracer;
+import java.time.Duration;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of the gateway process that the data plane follows.
@@ -12,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// @param explainHistory how many refusals are remembered, and how many other exchanges by each event loop
 /// @param tracer null without tracing
 /// @param checksHold whether syslog Directors must hold an empty connection; false where no health is checked
+/// @param drainTimeout how long streams may stay at a Director that is unhealthy, or at its former address
 public record DataPlaneOptions(
         LoadSheddingSettings loadShedding,
         IntPredicate heapExceedsPercent,
         int explainHistory,
         @Nullable RequestTracer tracer,
         SpoolOwner spoolOwner,
-        boolean checksHold) {}
+        boolean checksHold,
+        Supplier<Duration> drainTimeout) {}

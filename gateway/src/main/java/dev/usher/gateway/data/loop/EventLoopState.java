@@ -10,6 +10,7 @@ import dev.usher.gateway.data.count.EventLoopTokenTraffic;
 import dev.usher.gateway.data.count.LoopTallies;
 import dev.usher.gateway.data.delivery.UnreadLedger;
 import dev.usher.gateway.data.delivery.tcp.DirectorConnections;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.observability.DecisionHistory;
@@ -52,6 +53,7 @@ public final class EventLoopState {
     public final LoopTallies tallies;
     public final OverloadGuard.EventLoopLag lag;
     public final FallbackRouter fallbacks;
+    public final EndpointDrains drains;
     public final HttpRelay http;
     public final OpeningConnections opening = new OpeningConnections();
     public final SplitQueue splits;
@@ -107,6 +109,8 @@ public final class EventLoopState {
         this.splits = new SplitQueue(eventLoop, memory.exports);
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
+        this.drains = new EndpointDrains(
+                clusters, fallbacks, condition.reconnects, shared.options().drainTimeout());
         var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
     }
 
@@ -229,9 +233,17 @@ public final class EventLoopState {
     ///
     /// @return how many were cut
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
-        int count = http.clients.cutAt(director, cause);
+        int count = http.clients.cutAt(director, exchange -> !drains.spares(exchange.slot(), cause), cause);
         pools.closeIdle(director);
         return count + sumOverDevices(traffic -> traffic.cut(director, cause));
+    }
+
+    /// Takes syslog and datagrams away from a Director that fails its checks, and begins to drain its streams.
+    public void onFailedChecks(DirectorRuntimeState director) {
+        pools.closeIdle(director);
+        relayGroups.forEach(traffic -> traffic.cutMessages(director, DirectorOutage.FAILED_CHECKS.cause));
+        long nowNanos = ticker.nanos();
+        http.clients.liveExchanges().forEach(exchange -> drains.review(exchange, nowNanos));
     }
 
     /// Deferred, as a new snapshot may be noticed while a request is being authorised, and after a cut the connection
@@ -272,6 +284,8 @@ public final class EventLoopState {
                         && exchange.canMove()
                         && condition.reconnects.tryTakeTurn(PERIOD.multipliedBy(RUNS_PER_REVIEW))) {
                     exchange.move();
+                } else {
+                    drains.review(exchange, nowNanos);
                 }
             }
         }

@@ -22,6 +22,11 @@ public interface RelayGroup {
     /// @return how many connections or sessions it had
     int cut(DirectorRuntimeState director, RejectionCause cause);
 
+    /// The same only for syslog and datagrams, which go on at another Director without their Devices noticing.
+    default void cutMessages(DirectorRuntimeState director, RejectionCause cause) {
+        cut(director, cause);
+    }
+
     /// Called, maybe repeatedly, when the gateway shuts down and no longer listens: delivers what was accepted, and
     /// ends.
     void finish();

@@ -219,11 +219,19 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             if (cause == RejectionCause.DIRECTOR_WITHOUT_HTTP2) {
                 clusters.logWithoutHttp2(failedSlot.endpoint(), reason);
             }
-            if (owner != null || !clusters.tryWithdrawRetry(exchange)) {
+            if (owner != null || !mayTryAnother(connectFailure)) {
                 fallBackOrReject(failure);
                 return;
             }
         }
         tryNextDirector();
+    }
+
+    /// The budget spares an overloaded cluster. A closed port is no sign of overload, and all the requests of a burst
+    /// can meet it before the first refusal has come back.
+    private boolean mayTryAnother(ConnectFailure connectFailure) {
+        return connectFailure.kind() == ConnectFailure.Kind.REFUSED
+                ? exchange.authenticated().routed().cluster().retries().allowsAny()
+                : clusters.tryWithdrawRetry(exchange);
     }
 }

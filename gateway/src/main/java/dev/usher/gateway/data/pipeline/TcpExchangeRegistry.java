@@ -7,6 +7,7 @@ import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.loop.RelayGroup;
 import dev.usher.gateway.data.observability.DecisionRecord;
+import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import java.util.Collection;
@@ -87,7 +88,14 @@ final class TcpExchangeRegistry implements RelayGroup {
         }
         long nowMillis = ticker.epochMillis();
         forEach(resting.due(ticker.nanos(), nowMillis), TcpExchange::wake);
-        forEach(awake, exchange -> exchange.runPeriodicTasks(nowNanos, nowMillis));
+        forEach(awake, exchange -> {
+            if (exchange.relay instanceof ByteRelay bytes) {
+                exchange.state.drains.review(bytes, exchange.authenticated().routed(), nowNanos);
+            }
+            if (!exchange.hasEnded()) {
+                exchange.runPeriodicTasks(nowNanos, nowMillis);
+            }
+        });
         if (finishing) {
             // Also finishes connections that were authorised after the shutdown began.
             finish();
@@ -102,8 +110,22 @@ final class TcpExchangeRegistry implements RelayGroup {
     @Override
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
         var count = new AtomicInteger();
-        wakeEach(exchange -> count.addAndGet(exchange.relay.cut(director, cause) ? 1 : 0));
+        wakeEach(exchange -> {
+            boolean spared =
+                    exchange.relay instanceof ByteRelay bytes && exchange.state.drains.spares(bytes.slot(), cause);
+            count.addAndGet(!spared && exchange.relay.cut(director, cause) ? 1 : 0);
+        });
         return count.get();
+    }
+
+    /// Also wakes the connections without framing, whose next periodic run begins their drain.
+    @Override
+    public void cutMessages(DirectorRuntimeState director, RejectionCause cause) {
+        wakeEach(exchange -> {
+            if (!(exchange.relay instanceof ByteRelay)) {
+                exchange.relay.cut(director, cause);
+            }
+        });
     }
 
     @Override

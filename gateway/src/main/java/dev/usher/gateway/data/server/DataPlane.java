@@ -17,6 +17,7 @@ import dev.usher.gateway.data.count.TrafficSample;
 import dev.usher.gateway.data.delivery.spool.BacklogForecast;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.Spools;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
 import dev.usher.gateway.data.loop.EventLoopState;
@@ -205,6 +206,15 @@ public final class DataPlane {
     /// @return how many were cut
     public CompletableFuture<Integer> cut(DirectorRuntimeState director, RejectionCause cause) {
         return loops.collect(state -> state.cut(director, cause), Integer::sum);
+    }
+
+    /// Called when health checks find `director` down. Agents' exchanges are cut only if it cannot answer them.
+    public void onDown(DirectorRuntimeState director, DirectorOutage outage) {
+        if (outage == DirectorOutage.FAILED_CHECKS) {
+            loops.states().forEach(state -> state.tasks.execute(() -> state.onFailedChecks(director)));
+        } else {
+            var _ = cut(director, outage.cause);
+        }
     }
 
     /// What happened to the exchanges of `cluster` since the previous call, or since it was added. Waits for no event

@@ -2458,7 +2458,7 @@ components:
             ignored: {type: integer, description: How many further addresses it had}
         leaving:
           type: array
-          description: Directors that were removed from the pool, and that this gateway has not drained yet
+          description: Directors that were removed from the cluster, and that this gateway has not drained yet
           items:
             type: object
             required: [name, address, in_flight]

@@ -55,6 +55,18 @@ class LeavingDirectorsTest {
     }
 
     @Test
+    void thoseOfAClusterWithSidecarsAreDrainedToo() {
+        var five = SampleClusters.directors(5);
+        five.forEach(each -> healthy.add(each.name()));
+        published = five;
+
+        assertThat(after(0, five.get(0), five.get(1), five.get(2)))
+                .filteredOn(each -> each.eligibility() == Director.Eligibility.DRAINING)
+                .extracting(Director::name)
+                .containsExactly(five.get(3).name(), five.get(4).name());
+    }
+
+    @Test
     void theirNumberIsLimited() {
         published = SampleClusters.poolDirectors(LeavingDirectors.COUNT_MAX + 10);
 

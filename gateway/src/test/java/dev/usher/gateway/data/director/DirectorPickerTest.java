@@ -167,7 +167,7 @@ class DirectorPickerTest {
     private static boolean isCandidate(ClusterBalancingState cluster, long excluded, int index) {
         return (excluded & 1L << index) == 0
                 && cluster.director(index).eligibility() == Eligibility.ELIGIBLE
-                && List.of(DirectorHealth.UP, DirectorHealth.SLOW, DirectorHealth.SILENT)
+                && List.of(DirectorHealth.UP, DirectorHealth.SLOW, DirectorHealth.SILENT, DirectorHealth.MOVED)
                         .contains(cluster.directorState(index).healthStatus().health());
     }
 

@@ -13,4 +13,8 @@ public record RetrySettings(int budgetPercent, int minimumPerSecond) {
                     .doc("How many retries are allowed in each second, however few requests there are."));
 
     public static final RetrySettings DEFAULT = KEYS.defaults();
+
+    public boolean allowsAny() {
+        return budgetPercent > 0 || minimumPerSecond > 0;
+    }
 }

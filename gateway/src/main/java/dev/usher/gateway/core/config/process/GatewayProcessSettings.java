@@ -83,7 +83,8 @@ public record GatewayProcessSettings(
                         .doc("How long /readyz reports \"not ready\" before the listeners close."),
                 duration("drain_timeout", "30s", "0s", "1h")
                         .doc("How long requests in flight may then take to finish; also those of a listener that a"
-                                + " reload ends."));
+                                + " reload ends, or of a Director that is removed or changes its address,"
+                                + " and the streams of an unhealthy Director."));
     }
 
     public Duration notReadyPeriod() {

@@ -4,8 +4,8 @@ import dev.usher.foundation.probe.ProbeListener;
 import dev.usher.foundation.probe.ProbeResult;
 import dev.usher.foundation.probe.ProbedHealth;
 import dev.usher.foundation.probe.RepeatedCheck;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.EndpointHealth;
@@ -33,6 +33,7 @@ final class DirectorHealthMonitor implements ProbeListener {
     private final HealthCheckTargetAndSchedule check;
     private final HealthMonitorDependencies dependencies;
     private final ConcurrentHashMap<EndpointHealth, EjectedEndpointRecovery> recoveries;
+    private final LastResortRule lastResort;
     private @Nullable RepeatedCheck running;
     private long lastEarlyCheckNanos;
 
@@ -40,7 +41,9 @@ final class DirectorHealthMonitor implements ProbeListener {
             DirectorRuntimeState director,
             HealthCheckTargetAndSchedule check,
             ConcurrentHashMap<EndpointHealth, EjectedEndpointRecovery> recoveries,
+            LastResortRule lastResort,
             HealthMonitorDependencies dependencies) {
+        this.lastResort = lastResort;
         this.director = director;
         this.check = check;
         this.recoveries = recoveries;
@@ -50,18 +53,24 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     static DirectorHealthMonitor start(
             DirectorRuntimeState director, HealthCheckTargetAndSchedule check, HealthMonitorDependencies dependencies) {
-        return new DirectorHealthMonitor(director, check, new ConcurrentHashMap<>(), dependencies).startChecks();
+        return new DirectorHealthMonitor(
+                        director, check, new ConcurrentHashMap<>(), new LastResortRule(director), dependencies)
+                .startChecks();
     }
 
-    /// Stops this monitor and starts one with `newCheck`. The known health stays if the target stays the
-    /// same.
-    DirectorHealthMonitor replaceCheck(HealthCheckTargetAndSchedule newCheck) {
+    /// Stops this monitor and starts one with `newCheck`. The known health holds until that has a result.
+    ///
+    /// @param servicesMoved whether the Director's address or one of its ports has changed too
+    DirectorHealthMonitor replaceCheck(HealthCheckTargetAndSchedule newCheck, boolean servicesMoved) {
         stopChecks();
-        if (!check.hasSameTarget(newCheck)) {
-            director.updateHealthCheckStatus(HealthStatus.NOT_CHECKED);
+        if (servicesMoved && !check.hasSameTarget(newCheck) && director.passesHealthChecks()) {
+            director.updateHealthCheckStatus(new HealthStatus(
+                    DirectorHealth.MOVED,
+                    "not checked yet at " + newCheck.hostAndPort(),
+                    dependencies.ticker().nanos()));
         }
         recoveries.forEach((endpoint, recovery) -> recovery.replaceCheck(newCheck.checkFor(endpoint.address())));
-        return new DirectorHealthMonitor(director, newCheck, recoveries, dependencies).startChecks();
+        return new DirectorHealthMonitor(director, newCheck, recoveries, lastResort, dependencies).startChecks();
     }
 
     private synchronized DirectorHealthMonitor startChecks() {
@@ -97,6 +106,10 @@ final class DirectorHealthMonitor implements ProbeListener {
         return check;
     }
 
+    void setReportedUnhealthy(boolean reported) {
+        lastResort.setReportedUnhealthy(reported, dependencies.ticker().nanos());
+    }
+
     /// Runs the next check at once, as a request to the Director failed.
     synchronized void requestFailed() {
         long now = dependencies.ticker().nanos();
@@ -127,6 +140,7 @@ final class DirectorHealthMonitor implements ProbeListener {
 
     @Override
     public void onResult(ProbeResult result) {
+        updateLastResort(result);
         director.recordCheck(result.ok());
     }
 
@@ -138,6 +152,26 @@ final class DirectorHealthMonitor implements ProbeListener {
     @Override
     public boolean takeTrafficAnswered() {
         return director.takeTrafficAnswered();
+    }
+
+    private synchronized void updateLastResort(ProbeResult result) {
+        if (running == null) {
+            return;
+        }
+        if (check.probes()) {
+            lastResort.record(result, check.schedule(), dependencies.ticker().nanos());
+        } else {
+            director.setLastResort(false);
+        }
+    }
+
+    /// A Director may fail its checks first, and hang or vanish with its last requests later.
+    @Override
+    public void onUnansweredWhileDown(ProbeResult result) {
+        director.setLastResort(false);
+        if (director.inFlight() > 0) {
+            dependencies.onDown().accept(director, outage(result));
+        }
     }
 
     @Override
@@ -152,17 +186,28 @@ final class DirectorHealthMonitor implements ProbeListener {
         };
         // New check settings do not give a Director that is down another silence timeout.
         boolean staysDown = next == DirectorHealth.SILENT && director.checkedHealth() == DirectorHealth.DOWN;
-        if (!staysDown && recordHealth(next, result)) {
+        boolean changed = !staysDown && recordHealth(next, result);
+        updateLastResort(result);
+        if (next == DirectorHealth.DOWN && outage(result) != DirectorOutage.FAILED_CHECKS) {
+            director.setLastResort(false);
+        }
+        if (changed) {
             report(health.name().toLowerCase(Locale.ROOT), next == DirectorHealth.UP, reason(result, check));
             if (next == DirectorHealth.DOWN) {
-                dependencies.onDown().accept(director, cause(result));
+                dependencies.onDown().accept(director, outage(result));
             }
         }
     }
 
     /// @return whether the health changed
     private synchronized boolean recordHealth(DirectorHealth health, ProbeResult result) {
-        if (running == null || director.checkedHealth() == health) {
+        if (running == null) {
+            return false;
+        }
+        var known = director.healthCheckStatus();
+        if (known.health() == health) {
+            // The known reason is that of an earlier check, which may have had another target.
+            director.updateHealthCheckStatus(new HealthStatus(health, reason(result, check), known.sinceNanos()));
             return false;
         }
         director.updateHealthCheckStatus(new HealthStatus(
@@ -205,9 +250,11 @@ final class DirectorHealthMonitor implements ProbeListener {
                 : cause + " " + check.hostAndPort() + ", " + result.description();
     }
 
-    private static RejectionCause cause(ProbeResult result) {
-        return result.cause() == ProbeResult.Cause.TIMEOUT
-                ? RejectionCause.DIRECTOR_TIMEOUT
-                : RejectionCause.DIRECTOR_RESET;
+    private static DirectorOutage outage(ProbeResult result) {
+        return switch (result.cause()) {
+            case TIMEOUT -> DirectorOutage.SILENT;
+            case UNREACHABLE -> DirectorOutage.UNREACHABLE;
+            default -> DirectorOutage.FAILED_CHECKS;
+        };
     }
 }

@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.director.health;
 
+import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
@@ -13,6 +13,7 @@ import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.director.ClusterRotationReader;
 import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
@@ -51,15 +52,14 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
 
     /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
     /// @param timers schedules the next checks; the checks themselves block only threads of their own
-    /// @param onDown called when checks find a Director down, on the check's thread, with the cause by
-    /// which its exchanges in flight are to be cut; must be quick
+    /// @param onDown called when checks find a Director down, on the check's thread; must be quick
     /// @param clientCertificate for Directors that ask for a certificate; null for none
     public HealthMonitor(
             DirectorStateRegistry directorStates,
             Runnable onChange,
             Ticker ticker,
             Timers timers,
-            BiConsumer<DirectorRuntimeState, RejectionCause> onDown,
+            BiConsumer<DirectorRuntimeState, DirectorOutage> onDown,
             @Nullable X509ExtendedKeyManager clientCertificate) {
         this(
                 directorStates,
@@ -76,6 +76,29 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     HealthMonitor(DirectorStateRegistry directorStates, HealthMonitorDependencies dependencies) {
         this.directorStates = directorStates;
         this.dependencies = dependencies;
+    }
+
+    /// Gives the Directors of a renamed cluster the health that they had under its former name. Subscribe it to
+    /// [dev.usher.gateway.core.snapshot.SnapshotHolder#beforePublished], so that no request finds them unchecked.
+    public synchronized void carryHealthOver(ConfigurationSnapshot next) {
+        var known = new HashMap<ProbeTarget, HealthStatus>();
+        monitors.forEach((state, monitor) -> {
+            if (next.cluster(state.cluster()) == null) {
+                known.put(monitor.check().target(), state.healthCheckStatus());
+            }
+        });
+        if (known.isEmpty()) {
+            return;
+        }
+        for (var cluster : next.clusters().values()) {
+            for (var director : cluster.directors()) {
+                var state = directorStates.of(director);
+                var check = HealthCheckTargetAndSchedule.checkFor(cluster, director, dependencies.clientCertificate());
+                if (check != null && !monitors.containsKey(state)) {
+                    state.updateHealthCheckStatus(known.getOrDefault(check.target(), HealthStatus.NOT_CHECKED));
+                }
+            }
+        }
     }
 
     /// Checks the Directors of `snapshot` and no others; forgets the state of removed ones. Subscribe it to
@@ -100,7 +123,6 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
             for (var director : cluster.directors()) {
                 var state = directorStates.of(director);
                 present.add(state);
-                state.retainEndpointsOf(director);
                 updateMonitor(state, cluster, director);
             }
         }
@@ -118,9 +140,11 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     }
 
     private void updateMonitor(DirectorRuntimeState state, Cluster cluster, Director director) {
+        boolean servicesMoved = state.retainEndpointsOf(director);
         var check = HealthCheckTargetAndSchedule.checkFor(cluster, director, dependencies.clientCertificate());
         if (check == null) {
             stopMonitor(state);
+            state.setLastResort(false);
             var reason = "it has no service " + cluster.health().service() + " to check";
             state.updateHealthCheckStatus(new HealthStatus(
                     DirectorHealth.DOWN, reason, dependencies.ticker().nanos()));
@@ -128,13 +152,13 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         }
         var monitor = monitors.get(state);
         if (monitor == null) {
-            monitors.put(state, DirectorHealthMonitor.start(state, check, dependencies));
+            monitor = DirectorHealthMonitor.start(state, check, dependencies);
         } else if (!monitor.check().equals(check)) {
-            monitors.put(state, monitor.replaceCheck(check));
+            monitor = monitor.replaceCheck(check, servicesMoved);
         }
-        if (monitor != null) {
-            monitor.forgetRemovedEndpoints();
-        }
+        monitors.put(state, monitor);
+        monitor.forgetRemovedEndpoints();
+        monitor.setReportedUnhealthy(director.reportedUnhealthy());
     }
 
     private void stopMonitor(DirectorRuntimeState state) {
@@ -184,7 +208,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 ticker.nanos());
     }
 
-    /// Leaves out Directors that have left their pool, as their names need not be unique.
+    /// Leaves out Directors that have left their cluster, as their names need not be unique.
     @Override
     public List<DirectorStatus> directorStatuses() {
         long nowNanos = dependencies.ticker().nanos();

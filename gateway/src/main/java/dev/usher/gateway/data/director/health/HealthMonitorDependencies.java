@@ -2,7 +2,7 @@ package dev.usher.gateway.data.director.health;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import java.util.function.BiConsumer;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Dependencies that the health monitors of all Directors share.
 ///
 /// @param onChange called when the health of a Director or of one of its endpoints has changed
-/// @param onDown cuts the exchanges in flight at a Director that was found down
+/// @param onDown called when a Director is found down, and when one that is down falls silent with exchanges in flight
 /// @param clientCertificate for Directors that ask for a certificate; null for none
 record HealthMonitorDependencies(
         HealthCheckScheduler scheduler,
@@ -19,5 +19,5 @@ record HealthMonitorDependencies(
         Runnable onChange,
         Ticker ticker,
         Timers timers,
-        BiConsumer<DirectorRuntimeState, RejectionCause> onDown,
+        BiConsumer<DirectorRuntimeState, DirectorOutage> onDown,
         @Nullable X509ExtendedKeyManager clientCertificate) {}

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.relay.tcp;
 import dev.usher.gateway.core.config.listener.ListenerTimeouts;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
@@ -222,7 +223,11 @@ public final class ByteRelay implements TcpRelay {
     public long restNanos(long nowNanos) {
         long idleNanos = nowNanos - lastActivityNanos;
         boolean open = connectedDirector() != null && !deviceEnded && !directorEnded && reconnectByNanos == null;
-        return open && reportedBytes == 0 && idleNanos >= Math.max(QUIET_NANOS, NO_LOAD_NANOS)
+        // No event tells that a drain's time is up, or that a Director has stopped being a last resort.
+        boolean stays = director != null
+                && director.slot.drainedNanos(nowNanos) < 0
+                && director.slot.director().passesHealthChecks();
+        return open && stays && reportedBytes == 0 && idleNanos >= Math.max(QUIET_NANOS, NO_LOAD_NANOS)
                 ? timeouts.idle().toNanos() - idleNanos
                 : 0;
     }
@@ -258,7 +263,7 @@ public final class ByteRelay implements TcpRelay {
             return false;
         }
         if (side.connected) {
-            abort(cause);
+            abort(cause, DirectorOutage.describeCut(cause));
         } else {
             side.onConnectResult(new ConnectFailure(cause, "it was taken out of rotation while connecting"));
         }
@@ -276,8 +281,18 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void abort(RejectionCause cause) {
+        abort(cause, null);
+    }
+
+    /// @param detail for the access log
+    public void abort(RejectionCause cause, @Nullable String detail) {
         discardedData |= director != null && director.peer.pendingBytes() > 0;
-        end(cause, null);
+        end(cause, detail);
+    }
+
+    /// Null before a Director is picked.
+    public @Nullable InFlightSlot slot() {
+        return director == null ? null : director.slot;
     }
 
     @Override

@@ -8,8 +8,8 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.cluster.HealthSettings;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.testkit.SampleClusters;
@@ -41,7 +41,7 @@ class HealthMonitorIT {
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
     private final BlockingQueue<ReportedHealthChange> changes = new LinkedBlockingQueue<>();
-    private final BlockingQueue<RejectionCause> cutCauses = new LinkedBlockingQueue<>();
+    private final BlockingQueue<DirectorOutage> cutCauses = new LinkedBlockingQueue<>();
     private final CountDownLatch released = new CountDownLatch(1);
     private volatile boolean responsesHang;
     private final int port = FreePorts.reserveConsecutive(1);
@@ -64,7 +64,7 @@ class HealthMonitorIT {
         stopServer();
 
         assertThat(nextChange().reason()).startsWith("refused 127.0.0.1:");
-        assertThat(cutCauses.take()).isEqualTo(RejectionCause.DIRECTOR_RESET);
+        assertThat(cutCauses.take()).isEqualTo(DirectorOutage.FAILED_CHECKS);
     }
 
     @Test
@@ -75,7 +75,7 @@ class HealthMonitorIT {
 
         assertThat(nextChange().reason()).startsWith("timeout 127.0.0.1:");
         assertThat(nextChange().reason()).endsWith("no answer in 1000ms");
-        assertThat(cutCauses.take()).isEqualTo(RejectionCause.DIRECTOR_TIMEOUT);
+        assertThat(cutCauses.take()).isEqualTo(DirectorOutage.SILENT);
     }
 
     @Test

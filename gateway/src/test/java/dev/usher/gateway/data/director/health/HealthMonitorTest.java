@@ -46,7 +46,7 @@ class HealthMonitorTest {
                     ReportedHealthChange.addingTo(emitted),
                     time,
                     time,
-                    (state, cause) -> cut.add(state.name() + " " + cause.code()),
+                    (state, outage) -> cut.add(state.name() + " " + outage),
                     null));
     private long version;
 
@@ -90,7 +90,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void exchangesInFlightAreCutWhenTheirDirectorGoesDown() {
+    void aSilentDirectorIsToldFromOneThatRefuses() {
         pass(1);
         pass(2);
 
@@ -99,7 +99,7 @@ class HealthMonitorTest {
         timeOut(2);
         timeOut(2);
 
-        assertThat(cut).containsExactly("director-1 director_reset", "director-2 director_timeout");
+        assertThat(cut).containsExactly("director-1 FAILED_CHECKS", "director-2 SILENT");
         assertThat(emitted).last().isEqualTo(changed(2, false, "timeout 127.0.0.1:2, answer of the test"));
     }
 
@@ -165,7 +165,7 @@ class HealthMonitorTest {
         refuse(1);
 
         assertThat(state(1).healthStatus().health()).isEqualTo(DirectorHealth.DOWN);
-        assertThat(cut).containsExactly("director-1 director_reset");
+        assertThat(cut).containsExactly("director-1 FAILED_CHECKS");
         pass(1);
         pass(1);
         assertThat(state(1).healthStatus().health()).isEqualTo(DirectorHealth.UP);
@@ -337,14 +337,14 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aNewPortResetsTheKnownHealth() {
+    void aNewPortGetsItsShareAfterItsFirstCheck() {
         pass(1);
 
         apply(CHECK, List.of(SampleClusters.director("director-1", 11), SampleClusters.director("director-2", 2)));
 
-        assertThat(state(1).healthStatus().health()).isEqualTo(DirectorHealth.UNKNOWN);
+        assertThat(state(1).healthStatus().health()).isEqualTo(DirectorHealth.MOVED);
         pass(11);
-        assertThat(state(1).passesHealthChecks()).isTrue();
+        assertThat(state(1).checkedHealth()).isEqualTo(DirectorHealth.UP);
     }
 
     @Test

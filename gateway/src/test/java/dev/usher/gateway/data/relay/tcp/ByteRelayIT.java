@@ -18,6 +18,7 @@ import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.SampleExchanges;
+import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
@@ -227,14 +228,21 @@ class ByteRelayIT {
     }
 
     @Test
-    void aDirectorWithAnotherPortLosesItsConnections() throws IOException {
-        try (var gateway = gateway("").start();
+    void aDirectorsFormerPortKeepsItsConnectionsUntilTheDeadline() throws IOException {
+        try (var gateway = gateway("").ticker(new SkippingTicker()).start();
                 var device = connect(gateway.port());
-                var _ = relaying(device)) {
+                var director = relaying(device)) {
             gateway.changeDirector("director-1", _ -> SampleClusters.director("director-1", second.port()));
+            gateway.awaitReauthorised();
+            assertThat(gateway.markDown("director-1", RejectionCause.DIRECTOR_TIMEOUT))
+                    .isZero();
+            write(device, "still here");
+            expect(director, "still here");
+
+            gateway.passSilence(Duration.ofSeconds(30));
 
             expectReset(device);
-            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.ROUTE_CHANGED);
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.DIRECTOR_DRAINED);
         }
     }
 

@@ -87,10 +87,12 @@ public final class ClientConnections {
         return matching.size();
     }
 
-    /// Cuts the exchanges and the parts of exports that `director` serves, and returns how many.
-    public int cutAt(DirectorRuntimeState director, RejectionCause cause) {
+    /// Cuts the exchanges and the parts of exports that `director` serves, as far as they pass `filter`, and
+    /// returns how many.
+    public int cutAt(DirectorRuntimeState director, Predicate<RelayedExchange> filter, RejectionCause cause) {
         var matching = liveExchanges().stream()
                 .flatMap(exchange -> exchange.at(director))
+                .filter(filter)
                 .toList();
         matching.forEach(exchange -> exchange.cut(cause));
         return matching.size();
@@ -99,8 +101,8 @@ public final class ClientConnections {
     /// Closes the WebSockets that match `filter`: slowly, so that their clients do not all reconnect at once.
     public void closeWebSockets(Predicate<RelayedExchange> filter, RejectionCause cause, LongSupplier delayNanos) {
         for (var exchange : liveExchanges()) {
-            if (exchange.isWebSocket() && filter.test(exchange) && !exchange.isGoingToBeCut(cause)) {
-                exchange.cutAfter(delayNanos.getAsLong(), cause);
+            if (exchange.isWebSocket() && filter.test(exchange)) {
+                exchange.closeInTurn(cause, delayNanos);
             }
         }
     }

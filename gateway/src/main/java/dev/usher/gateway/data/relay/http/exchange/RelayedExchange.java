@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.EchoMethods;
@@ -13,6 +14,7 @@ import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It is live from its authorisation to its end, and ends exactly once, whichever side fails. While it is
 /// live it can be cut: when its token is revoked, an allow-list forbids it, a drain reaches its deadline, or
-/// its Director goes down. *Confined to one event loop.*
+/// its Director falls silent. *Confined to one event loop.*
 public abstract class RelayedExchange {
 
     /// How long a request, and then its response, may still take after the route was changed.
@@ -130,6 +132,14 @@ public abstract class RelayedExchange {
     /// The Director that serves it, or null while none does.
     public @Nullable DirectorRuntimeState director() {
         return slot == null ? null : slot.director();
+    }
+
+    public @Nullable InFlightSlot slot() {
+        return slot;
+    }
+
+    public boolean isRequestComplete() {
+        return request.complete();
     }
 
     /// This exchange, or else those of its parts, as far as `served` serves them.
@@ -282,7 +292,7 @@ public abstract class RelayedExchange {
             // The stages have not checked whether the cluster of this draining WebSocket still allows it.
             cut(RejectionCause.ROUTE_CHANGED);
         } else if (routeChanged
-                || slot != null && (!slot.endpoint().belongsTo(route.cluster()) || hasOutdatedHeaders())) {
+                || slot != null && (route.cluster().director(slot.director().name()) == null || hasOutdatedHeaders())) {
             cutAfter(isWebSocket() ? 0 : ROUTE_CHANGE_NANOS, RejectionCause.ROUTE_CHANGED);
         } else {
             cancelObsoleteCut();
@@ -300,7 +310,7 @@ public abstract class RelayedExchange {
     public void cut(RejectionCause cause) {
         boolean failed = cause.directorFailed();
         if (failed || cause == RejectionCause.DIRECTOR_DRAINED && !isWebSocket()) {
-            releaseDirector(failed ? "marked down by health checks" : "the drain's deadline passed", failed);
+            releaseDirector(DirectorOutage.describeCut(cause), failed);
             onDirectorLost(cause, ResponseFailure.DIRECTOR_FAILED);
         } else {
             reject(cause);
@@ -322,8 +332,11 @@ public abstract class RelayedExchange {
         checkDeadlines(now);
     }
 
-    boolean isGoingToBeCut(RejectionCause cause) {
-        return summary.cause != null || cutCause == cause;
+    /// Closes a WebSocket after a delay, unless that is arranged already.
+    public void closeInTurn(RejectionCause cause, LongSupplier delayNanos) {
+        if (summary.cause == null && cutCause != cause) {
+            cutAfter(delayNanos.getAsLong(), cause);
+        }
     }
 
     /// Leaves the cut to the first [#checkDeadlines] from `atNanos` on.

@@ -1,0 +1,126 @@
+package dev.usher.gateway.data.loop;
+
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.data.count.InFlightSlot;
+import dev.usher.gateway.data.director.DirectorHealth;
+import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
+import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
+import dev.usher.gateway.data.relay.tcp.ByteRelay;
+import java.time.Duration;
+/// Drains the endpoints that no operator drains: those of an unhealthy Director, and a Director's former address or
+/// port. WebSockets are asked to reconnect at once, as are TCP connections with `close_tcp`, and the rest is cut after
+/// the drain timeout. An unhealthy Director keeps its requests however long they take, and its streams if it returns.
+///
+/// *Confined to one event loop.*
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+public final class EndpointDrains {
+
+    private enum Reason {
+        UNHEALTHY("cut by the gateway, as the Director has failed its health checks for shutdown.drain_timeout"),
+        MOVED("cut by the gateway, as the Director has had another address or port for shutdown.drain_timeout");
+
+        private final String detail;
+
+        Reason(String detail) {
+            this.detail = detail;
+        }
+    }
+
+    private final EventLoopClusters clusters;
+    private final FallbackRouter fallbacks;
+    private final ReconnectPace reconnects;
+    private final Supplier<Duration> timeout;
+
+    EndpointDrains(
+            EventLoopClusters clusters,
+            FallbackRouter fallbacks,
+            ReconnectPace reconnects,
+            Supplier<Duration> timeout) {
+        this.clusters = clusters;
+        this.fallbacks = fallbacks;
+        this.reconnects = reconnects;
+        this.timeout = timeout;
+    }
+
+    /// To be called periodically for each live exchange.
+    void review(RelayedExchange exchange, long nowNanos) {
+        var slot = exchange.isLive() ? exchange.slot() : null;
+        var reason = slot == null ? null : update(slot, exchange.authenticated().routed(), nowNanos);
+        if (slot == null || reason == null) {
+            return;
+        }
+        if (exchange instanceof WebSocketExchange) {
+            exchange.closeInTurn(RejectionCause.DIRECTOR_DRAINED, reconnects::takeTurn);
+        } else if (isOverdue(slot, nowNanos)
+                && (reason == Reason.MOVED ? !onlyWaits(exchange) : mayNeverEnd(exchange))) {
+            exchange.reject(RejectionCause.DIRECTOR_DRAINED, reason.detail);
+        }
+    }
+
+    /// The same for a TCP connection without framing.
+    public void review(ByteRelay relay, RoutedExchange routed, long nowNanos) {
+        var slot = relay.slot();
+        var reason = slot == null ? null : update(slot, routed, nowNanos);
+        if (slot == null || reason == null) {
+            return;
+        }
+        if (isOverdue(slot, nowNanos)) {
+            relay.abort(RejectionCause.DIRECTOR_DRAINED, reason.detail);
+        } else if (routed.cluster().rebalance().closeTcp() && relay.canReconnect(Duration.ZERO)) {
+            relay.askToReconnect();
+        }
+    }
+
+    /// Whether a cut must leave this exchange alone: checks of a new address say nothing about the former one.
+    public boolean spares(@Nullable InFlightSlot slot, RejectionCause cause) {
+        return slot != null && cause.directorFailed() && hasMoved(slot.endpoint());
+    }
+
+    /// Begins or ends the drain of `slot`, and returns its reason; null if the exchange may stay.
+    private @Nullable Reason update(InFlightSlot slot, RoutedExchange routed, long nowNanos) {
+        var reason = reasonToLeave(slot.endpoint(), routed);
+        slot.setDraining(reason != null, nowNanos);
+        return reason;
+    }
+
+    private @Nullable Reason reasonToLeave(EndpointHealth endpoint, RoutedExchange routed) {
+        if (hasMoved(endpoint)) {
+            return Reason.MOVED;
+        }
+        var director = endpoint.director();
+        return director.checkedHealth() == DirectorHealth.DOWN && (!director.isLastResort() || canAnotherServe(routed))
+                ? Reason.UNHEALTHY
+                : null;
+    }
+
+    private boolean hasMoved(EndpointHealth endpoint) {
+        var cluster = clusters.appliedSnapshot().cluster(endpoint.director().cluster());
+        return cluster != null && !endpoint.belongsTo(cluster);
+    }
+
+    private boolean canAnotherServe(RoutedExchange routed) {
+        var service = clusters.service(routed);
+        return service != null && service.rotation().inRotation() != 0 || fallbacks.forRetry(routed) != null;
+    }
+
+    private boolean isOverdue(InFlightSlot slot, long nowNanos) {
+        return slot.drainedNanos(nowNanos) >= timeout.get().toNanos();
+    }
+
+    /// Its Agent would repeat a request that the Director is processing.
+    private static boolean onlyWaits(RelayedExchange exchange) {
+        return exchange.isRequestComplete() && !exchange.responseStarted();
+    }
+
+    /// A gRPC call that only streams to its Director has no response that would show it as a stream.
+    private static boolean mayNeverEnd(RelayedExchange exchange) {
+        var head = exchange.requestHead();
+        return exchange.isStream()
+                || exchange.client().isGrpcStream()
+                || head.isGrpc() && !exchange.isRequestComplete() && !head.hasField("grpc-timeout");
+    }
+}
