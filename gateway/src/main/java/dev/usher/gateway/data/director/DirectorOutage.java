@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.director;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
-/// Why health checks find a Director down, which decides what becomes of its exchanges in flight.
 
+/// Why health checks find a Director down, which decides what becomes of its exchanges in flight.
 public enum DirectorOutage {
     /// It refuses or fails its checks, as a collector does while it finishes its requests before a stop.
     FAILED_CHECKS(RejectionCause.DIRECTOR_RESET),

@@ -9,14 +9,14 @@ import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketExchange;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
 import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /// Drains the endpoints that no operator drains: those of an unhealthy Director, and a Director's former address or
 /// port. WebSockets are asked to reconnect at once, as are TCP connections with `close_tcp`, and the rest is cut after
 /// the drain timeout. An unhealthy Director keeps its requests however long they take, and its streams if it returns.
 ///
 /// *Confined to one event loop.*
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-
 public final class EndpointDrains {
 
     private enum Reason {

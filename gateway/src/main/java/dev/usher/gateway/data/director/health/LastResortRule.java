@@ -1,15 +1,15 @@
 package dev.usher.gateway.data.director.health;
 
 import dev.usher.foundation.probe.ProbeIntervalAndThresholds;
+import dev.usher.foundation.probe.ProbeResult;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
+import org.jspecify.annotations.Nullable;
+
 /// Decides for how long a Director that answers its checks badly still gets the requests that nobody else can take.
 ///
 /// A failed check is repeated at once, so that traffic turns to other Directors quickly. That must not turn a short
 /// fault of the last Director's health page into 503. It stays a last resort until `unhealthy_after` checks, one
 /// `interval` apart, would have failed. *Thread-safe:* synchronised.
-import dev.usher.foundation.probe.ProbeResult;
-import dev.usher.gateway.data.director.DirectorRuntimeState;
-import org.jspecify.annotations.Nullable;
-
 final class LastResortRule {
 
     /// A check may begin up to this part of its interval early, and still counts as the next one.

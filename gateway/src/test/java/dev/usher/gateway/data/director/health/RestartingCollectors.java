@@ -7,11 +7,11 @@ import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
-/// A gateway with real health checks before collectors whose traffic the test serves by hand. The health port of `a`
-/// answers as the test says; `b` is a standby that is always healthy.
 import java.io.IOException;
 import java.time.Duration;
 
+/// A gateway with real health checks before collectors whose traffic the test serves by hand. The health port of `a`
+/// answers as the test says; `b` is a standby that is always healthy.
 final class RestartingCollectors implements AutoCloseable {
 
     final SocketDirector a = new SocketDirector("a");
