@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
-/// A stub Director for HTTP and syslog that can be made slow or full: `TroubledDirector TALLY ADDRESS`. It counts the
-/// messages of `NumberedLoad` in a [DeviceTally]. Its ports are fixed, since it runs in a network namespace.
+/// A stub Director for HTTP and syslog that can be slow, full or stopping: `TroubledDirector TALLY ADDRESS`. It counts
+/// the messages of `NumberedLoad` in a [DeviceTally]. Its ports are fixed, since it runs in a network namespace.
 /// *Thread-safe:* a thread for each request and each syslog connection.
 public final class TroubledDirector {
 
@@ -24,8 +24,11 @@ public final class TroubledDirector {
     public static final int SYSLOG_PORT = 9002;
     /// How long a request takes without trouble.
     public static final Duration WORK = Duration.ofMillis(50);
+    /// How long a request takes before and during a graceful stop.
+    public static final Duration LONG_WORK = Duration.ofSeconds(1);
 
     private static final Duration DELAY = Duration.ofMillis(600);
+    private static final int STOP_SECONDS_MAX = 30;
     private static final int BACKLOG = 1024;
     private static final Pattern NUMBERS = Pattern.compile("<38>.* stream=(\\d) sequence=(\\d+) end");
 
@@ -39,7 +42,12 @@ public final class TroubledDirector {
         /// Health checks, requests and each read of syslog are delayed.
         SLOW,
         /// Requests are refused at once and syslog is not read, but health checks pass.
-        FULL
+        FULL,
+        LONG_REQUESTS,
+        /// The HTTP port closes for good, and each connection after its response. Syslog is still read.
+        CLOSED_PORT,
+        /// Health checks get 503, and all else is served.
+        FAILING_CHECK
     }
 
     private TroubledDirector(DeviceTally tally) {
@@ -73,7 +81,7 @@ public final class TroubledDirector {
             pause(DELAY);
         }
         exchange.getResponseHeaders().set("Director", exchange.getLocalAddress().toString());
-        respond(exchange, 200);
+        respond(exchange, trouble == Trouble.FAILING_CHECK ? 503 : 200);
     }
 
     private void recordRequest(HttpExchange exchange) throws IOException {
@@ -84,16 +92,27 @@ public final class TroubledDirector {
             return;
         }
         recordMessage(body.strip());
-        pause(trouble == Trouble.SLOW ? DELAY : WORK);
+        pause(
+                switch (trouble) {
+                    case NONE, SLOW_HEALTH, FULL -> WORK;
+                    case SLOW -> DELAY;
+                    case LONG_REQUESTS, CLOSED_PORT, FAILING_CHECK -> LONG_WORK;
+                });
         respond(exchange, 200);
     }
 
     private void setTrouble(HttpExchange exchange) throws IOException {
         trouble = Trouble.valueOf(exchange.getRequestURI().getQuery());
         respond(exchange, 200);
+        if (trouble == Trouble.CLOSED_PORT) {
+            exchange.getHttpContext().getServer().stop(STOP_SECONDS_MAX);
+        }
     }
 
-    private static void respond(HttpExchange exchange, int status) throws IOException {
+    private void respond(HttpExchange exchange, int status) throws IOException {
+        if (trouble == Trouble.CLOSED_PORT) {
+            exchange.getResponseHeaders().set("Connection", "close");
+        }
         try (exchange) {
             exchange.sendResponseHeaders(status, -1);
         }

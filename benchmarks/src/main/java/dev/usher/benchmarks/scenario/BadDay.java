@@ -15,7 +15,10 @@ enum BadDay {
     FULL("One Director is full for %d s", 6),
     /// Longer than the 30 s for which Java keeps an address.
     DNS_AWAY("The name server is silent for %d s", 32),
-    /// Late, because the JVM that replaces it is slow at first.
+    /// This day and the next two come late, because the JVM that replaces the Director is slow at first.
+    STOP_CLOSING_PORT("One Director closes its port, finishes its requests, and ends after %d s", 8),
+    /// HAProxy needs 6 s to notice, and the last request takes another second.
+    STOP_FAILING_CHECK("One Director fails its check, finishes its requests, and ends after %d s", 8),
     KILLED("One Director is killed", 3),
     /// Last, because the Directors do not move back.
     ADDRESS_CHANGED("All addresses change, and the old ones end after %d s", 2);
@@ -35,6 +38,10 @@ enum BadDay {
                 .orElseThrow(() -> new IllegalArgumentException("--only: %s (expected: some of %s)"
                         .formatted(
                                 name, Arrays.stream(values()).map(BadDay::key).toList())));
+    }
+
+    boolean endsOneDirector() {
+        return this == STOP_CLOSING_PORT || this == STOP_FAILING_CHECK || this == KILLED;
     }
 
     String key() {

@@ -1,5 +1,6 @@
 package dev.usher.benchmarks.scenario;
 
+import dev.usher.benchmarks.director.TroubledDirector;
 import dev.usher.benchmarks.director.TroubledDirector.Trouble;
 import dev.usher.benchmarks.load.NumberedLoad;
 import dev.usher.benchmarks.report.Machine;
@@ -19,7 +20,7 @@ public final class BadDays {
 
     private static final Duration LOAD_BEFORE = Duration.ofSeconds(2);
     private static final Duration LOAD_AFTER = Duration.ofSeconds(3);
-    private static final int KILLED_DIRECTOR = 1;
+    private static final int ENDING_DIRECTOR = 1;
 
     private final NamedDirectors directors;
     private final BadDayProxy usher;
@@ -132,8 +133,9 @@ public final class BadDays {
         cause(day, replaced);
         usher.awaitLoad();
         haproxy.awaitLoad();
-        if (day == BadDay.KILLED) {
-            directors.start(KILLED_DIRECTOR);
+        if (day.endsOneDirector()) {
+            directors.start(ENDING_DIRECTOR);
+            setTrouble(Trouble.NONE, NamedDirectors.COUNT);
         }
         return sent.stream().map(Sent::untilNow).toList();
     }
@@ -147,7 +149,9 @@ public final class BadDays {
             case PAUSED -> pause(day.duration, directors.process(0));
             case PROXY_PAUSED -> pause(day.duration, usher.process(), haproxy.process());
             case DNS_AWAY -> pause(day.duration, directors.nameServer());
-            case KILLED -> directors.process(KILLED_DIRECTOR).signal("KILL");
+            case STOP_CLOSING_PORT -> stopGracefully(day.duration, Trouble.CLOSED_PORT);
+            case STOP_FAILING_CHECK -> stopGracefully(day.duration, Trouble.FAILING_CHECK);
+            case KILLED -> directors.process(ENDING_DIRECTOR).signal("KILL");
             case ADDRESS_CHANGED -> {
                 directors.publishAddresses();
                 Thread.sleep(day.duration);
@@ -156,13 +160,24 @@ public final class BadDays {
         }
     }
 
+    /// The others are as slow, or a proxy that balances by load would have hardly a request at this Director.
+    private void stopGracefully(Duration duration, Trouble stop) throws IOException, InterruptedException {
+        setTrouble(Trouble.LONG_REQUESTS, NamedDirectors.COUNT);
+        Thread.sleep(TroubledDirector.LONG_WORK);
+        directors.setTrouble(ENDING_DIRECTOR, stop);
+        Thread.sleep(duration);
+        directors.process(ENDING_DIRECTOR).terminate();
+    }
+
     private void trouble(Duration duration, Trouble trouble, int count) throws IOException, InterruptedException {
+        setTrouble(trouble, count);
+        Thread.sleep(duration);
+        setTrouble(Trouble.NONE, count);
+    }
+
+    private void setTrouble(Trouble trouble, int count) throws IOException {
         for (var index = 0; index < count; index++) {
             directors.setTrouble(index, trouble);
-        }
-        Thread.sleep(duration);
-        for (var index = 0; index < count; index++) {
-            directors.setTrouble(index, Trouble.NONE);
         }
     }
 
