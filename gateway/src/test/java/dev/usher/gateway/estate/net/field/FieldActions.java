@@ -1,7 +1,7 @@
 package dev.usher.gateway.estate.net.field;
 
 import static dev.usher.gateway.estate.net.field.FieldInstallation.CLUSTER;
-import static dev.usher.gateway.estate.net.field.FieldInstallation.LIMIT;
+import static dev.usher.gateway.estate.net.field.FieldInstallation.await;
 import static dev.usher.gateway.estate.net.field.FieldInstallation.pick;
 
 import dev.usher.gateway.estate.net.NamespaceNetwork;
@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 /// Makes the events of a schedule happen, each on a thread of its own, and ends them. *Thread-safe.*
 final class FieldActions {
@@ -31,6 +30,7 @@ final class FieldActions {
     private final FieldInstallation installation;
     private final FieldTraffic traffic;
     private final FieldHistory history;
+    private final FieldRestarts restarts;
     private final Map<Kind, Object> locks = new ConcurrentHashMap<>();
     private final AtomicInteger versions = new AtomicInteger();
 
@@ -42,12 +42,12 @@ final class FieldActions {
         this.installation = installation;
         this.traffic = traffic;
         this.history = history;
+        this.restarts = new FieldRestarts(installation, history);
     }
 
     /// Takes over from the last release, under traffic.
-    void upgrade(long since) {
+    void upgrade() {
         installation.gateways.forEach(this::takeOver);
-        history.add(Kind.LAST_RELEASE, "", "", since);
     }
 
     /// Returns when all events have ended.
@@ -67,11 +67,12 @@ final class FieldActions {
     private void runInTurn(FieldSchedule.Entry entry) {
         var group = switch (entry.kind()) {
             case TAKEOVER, GATEWAY_CUT_OFF -> Kind.GATEWAY_KILLED;
-            case BAD_ROLLOUT -> Kind.GOOD_ROLLOUT;
+            case BAD_ROLLOUT, ROLLOUT_RUN -> Kind.GOOD_ROLLOUT;
+            case STOP_FAILING_CHECK -> Kind.STOP_CLOSING_PORTS;
             case SPOOL_FULL -> Kind.DIRECTOR_KILLED;
             default -> entry.kind();
         };
-        synchronized (locks.computeIfAbsent(group, _ -> new Object())) {
+        synchronized (lock(group)) {
             try {
                 perform(entry.kind(), entry.millis(), new Random(entry.seed()));
             } catch (IOException | RuntimeException | AssertionError e) {
@@ -80,17 +81,28 @@ final class FieldActions {
         }
     }
 
+    private Object lock(Kind group) {
+        return locks.computeIfAbsent(group, _ -> new Object());
+    }
+
     private void perform(Kind kind, long millis, Random random) throws IOException {
         var one = List.of(pick(random, installation.directors));
         var some = random.nextInt(4) == 0 ? installation.directors : one;
         boolean withAddress = random.nextInt(4) > 0;
-        var gateway = installation.gateways.get(installation.gateways.getFirst().hasAddress() == withAddress ? 0 : 1);
+        var gateway = gatewayThat(withAddress);
         switch (kind) {
             case DIRECTOR_KILLED, DIRECTOR_PAUSED, DIRECTOR_HANGS -> impair(some, kind, 0, millis);
             case DIRECTOR_SLOW -> impair(some, kind, random.nextInt(300, 3000), millis);
             case DIRECTOR_FULL -> impair(some, kind, pick(random, List.of(429, 503, 260)), millis);
             case LINES_REFUSED ->
                 impair(installation.directors, kind, pick(random, List.of(400, 403, 500, 502)), millis);
+            case STOP_CLOSING_PORTS, STOP_FAILING_CHECK -> restarts.stopGracefully(one.getFirst(), kind);
+            case ROLLOUT_RUN -> {
+                // The end of a drain would put a Director back while the command restarts it.
+                synchronized (lock(Kind.DRAIN)) {
+                    restarts.runRollout(gatewayThat(!withAddress));
+                }
+            }
             case DRAIN -> drain(one.getFirst().name, millis);
             case GOOD_ROLLOUT -> rollOut(kind, Defect.NONE);
             case BAD_ROLLOUT -> rollOut(kind, pick(random, List.copyOf(EnumSet.complementOf(EnumSet.of(Defect.NONE)))));
@@ -113,6 +125,10 @@ final class FieldActions {
             case REVOCATION -> revoke(millis);
             default -> throw new IllegalArgumentException("kind: " + kind + " (expected: one that is drawn)");
         }
+    }
+
+    private FieldGateway gatewayThat(boolean hasAddress) {
+        return installation.gateways.get(installation.gateways.getFirst().hasAddress() == hasAddress ? 0 : 1);
     }
 
     private void hold(Kind kind, String target, String detail, long millis, Action begin, Action end)
@@ -245,11 +261,5 @@ final class FieldActions {
         FieldClock.pass(millis);
         history.add(Kind.REVOCATION, "", "", from);
         traffic.revocable = next;
-    }
-
-    private static void await(String description, BooleanSupplier condition) {
-        if (!FieldClock.await(LIMIT, condition)) {
-            throw new AssertionError("not within " + LIMIT + ": " + description);
-        }
     }
 }

@@ -10,7 +10,11 @@ import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GATEWAY_CUT_OFF
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GATEWAY_KILLED;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GOOD_ROLLOUT;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.INSTALLATION;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.RESTART;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.REVOCATION;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.ROLLOUT_RUN;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.STOP_CLOSING_PORTS;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.STOP_FAILING_CHECK;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.STORE_AWAY;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.TAKEOVER;
 import static dev.usher.gateway.estate.net.field.FieldExcuses.RECOVERY;
@@ -47,6 +51,7 @@ final class FieldChecks {
         history.sent().forEach(checks::checkMessage);
         new FieldLedgerChecks(history, checks.excuses, checks.verdict).check();
         checks.checkRollouts();
+        history.all(ROLLOUT_RUN).forEach(checks::checkRolloutRun);
         checks.checkGateways();
         history.usages().stream()
                 .collect(Collectors.groupingBy(FieldHistory.Usage::resource, TreeMap::new, Collectors.toList()))
@@ -98,8 +103,8 @@ final class FieldChecks {
     }
 
     private void checkRollouts() {
-        history.all(INSTALLATION)
-                .filter(event -> history.during(event.from(), event.to(), INSTALLATION)
+        history.all(INSTALLATION, RESTART)
+                .filter(event -> history.during(event.from(), event.to(), INSTALLATION, RESTART)
                         .anyMatch(other -> !other.target().equals(event.target())))
                 .forEach(event -> verdict.violate("two Directors are out for a rollout: " + event));
         history.all(BAD_VERSION)
@@ -113,8 +118,42 @@ final class FieldChecks {
         history.all(GOOD_ROLLOUT)
                 .filter(event -> !event.detail().startsWith("completed"))
                 .filter(event -> !history.any(
-                        event.from(), event.to(), DIRECTOR_KILLED, DIRECTOR_HANGS, DIRECTOR_FULL, BAD_VERSION))
+                        event.from(),
+                        event.to(),
+                        DIRECTOR_KILLED,
+                        DIRECTOR_HANGS,
+                        DIRECTOR_FULL,
+                        BAD_VERSION,
+                        STOP_CLOSING_PORTS,
+                        STOP_FAILING_CHECK))
                 .forEach(event -> verdict.violate("a good version was not rolled out: " + event));
+    }
+
+    /// The command stops at the first failure, of a Director or of the API.
+    private void checkRolloutRun(FieldEvent run) {
+        var restarted = history.all(RESTART)
+                .filter(restart -> restart.beginsWithin(run.from(), run.to()))
+                .map(FieldEvent::target)
+                .sorted()
+                .toList();
+        boolean correct = run.detail().startsWith("completed")
+                ? restarted.equals(FieldInstallation.HOSTS)
+                : history.any(
+                        run.from() - RECOVERY,
+                        run.to(),
+                        DIRECTOR_KILLED,
+                        DIRECTOR_PAUSED,
+                        DIRECTOR_HANGS,
+                        DIRECTOR_FULL,
+                        BAD_VERSION,
+                        STOP_CLOSING_PORTS,
+                        STOP_FAILING_CHECK,
+                        GATEWAY_KILLED,
+                        GATEWAY_CUT_OFF,
+                        STORE_AWAY);
+        if (!correct) {
+            verdict.violate(run + " has restarted " + restarted + " (expected: completed, with each Director once)");
+        }
     }
 
     private void checkGateways() {
@@ -135,7 +174,16 @@ final class FieldChecks {
     private boolean isOnlyIsolation(FieldEvent cut) {
         long end = cut.from() + MOVE_AFTER_ISOLATION_MAX;
         return !history.any(cut.from(), end, STORE_AWAY)
-                && history.during(cut.from(), end, DIRECTOR_KILLED, DIRECTOR_HANGS, DIRECTOR_PAUSED, INSTALLATION)
+                && history.during(
+                                        cut.from(),
+                                        end,
+                                        DIRECTOR_KILLED,
+                                        DIRECTOR_HANGS,
+                                        DIRECTOR_PAUSED,
+                                        INSTALLATION,
+                                        RESTART,
+                                        STOP_CLOSING_PORTS,
+                                        STOP_FAILING_CHECK)
                                 .map(FieldEvent::target)
                                 .distinct()
                                 .count()

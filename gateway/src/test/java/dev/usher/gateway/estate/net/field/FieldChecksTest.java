@@ -55,6 +55,44 @@ class FieldChecksTest {
     }
 
     @Test
+    void aRestartExcusesNoRequestThatItsDirectorHadEvenWhileTheOthersAreDown() {
+        happen(Kind.DIRECTOR_KILLED, "host2", "", 50, 400);
+        happen(Kind.DIRECTOR_KILLED, "host3", "", 50, 400);
+        happen(Kind.STOP_CLOSING_PORTS, "host1", "", 120, 125);
+        happen(Kind.STOP_FAILING_CHECK, "host1", "", 140, 145);
+        happen(Kind.ROLLOUT_RUN, "", "exit code 1", 160, 170);
+        happen(Kind.RESTART, "host1", "", 160, 165);
+        for (int second : List.of(121, 141, 161)) {
+            send(Way.GRPC, Right.ALLOWED, second, 503, "host1");
+            send(Way.GRPC, Right.ALLOWED, second + 2, 503);
+        }
+
+        assertThat(violations()).contains("refused without an excuse", "#121,141,161\n");
+    }
+
+    @Test
+    void aGracefulStopExcusesRepeatsOfSyslogButRolloutRunDoesNot() {
+        happen(Kind.STOP_CLOSING_PORTS, "host1", "", 100, 110);
+        happen(Kind.RESTART, "host1", "", 200, 210);
+        List.of(99, 199).forEach(second -> send(Way.TCP_TCP, Right.ALLOWED, second, Attempt.OK, "host1", "host2"));
+
+        assertThat(violations()).contains("#199").doesNotContain("#99");
+    }
+
+    @Test
+    void rolloutRunRestartsEachDirectorUnlessAFaultStopsIt() {
+        happen(Kind.ROLLOUT_RUN, "", "completed", 100, 130);
+        happen(Kind.RESTART, "host1", "", 105, 110);
+        happen(Kind.ROLLOUT_RUN, "", "exit code 1 at one", 200, 230);
+        happen(Kind.ROLLOUT_RUN, "", "exit code 1 at two", 300, 330);
+        happen(Kind.DIRECTOR_KILLED, "host2", "", 320, 340);
+
+        assertThat(violations())
+                .contains("completed has restarted [host1]", "at one")
+                .doesNotContain("at two");
+    }
+
+    @Test
     void aCountedLossNeedsAFindingAndAnIncident() {
         happen(Kind.SPOOL_FULL, "", "", 100, 130);
         send(Way.UDP_TCP, Right.ALLOWED, 110, Attempt.OK);

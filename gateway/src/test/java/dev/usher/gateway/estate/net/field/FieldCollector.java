@@ -2,24 +2,45 @@ package dev.usher.gateway.estate.net.field;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.usher.gateway.estate.net.field.FieldEvent.Kind;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The process of a Director that takes Agents' traffic and OTLP. It prints each message before it answers.
 /// Its arguments are its machine's folder and its [Defect]; the file `faults` there tells it how to behave.
+/// Once the file `stop` names a graceful stop, it finishes its work, and then prints "finished".
 final class FieldCollector {
     static final int AGENTS_PORT = 8080;
     static final int OTLP_PORT = 4318;
 
+    private static final int TICK_MILLIS = 200;
+
+    /// Nothing is on its way after so long without work, so a request that fails is never the collector's fault.
+    private static final int IDLE_MILLIS = 3000;
+
+    /// A gateway that is cut off cannot close its WebSockets.
+    private static final int STOP_MILLIS_MAX = 30_000;
+
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Defect defect;
+    private final Set<HttpConnection> http2Connections = new HashSet<>();
     private JsonObject faults = new JsonObject();
+    private String stop = "";
+    private int inFlight;
+    private int idleMillis;
+    private int stopMillis;
 
     enum Defect {
         NONE,
@@ -38,11 +59,7 @@ final class FieldCollector {
     }
 
     private void start(String folder) {
-        vertx.setPeriodic(
-                1,
-                200,
-                _ -> faults =
-                        vertx.fileSystem().readFileBlocking(folder + "/faults").toJsonObject());
+        vertx.runOnContext(_ -> tick(folder));
         vertx.createHttpServer()
                 .requestHandler(this::onRequest)
                 .listen(OTLP_PORT)
@@ -50,19 +67,61 @@ final class FieldCollector {
 
         vertx.createHttpServer()
                 .requestHandler(this::onRequest)
-                .webSocketHandler(socket -> socket.textMessageHandler(text -> print("stored", List.of(text))))
+                .webSocketHandler(this::onWebSocket)
                 .listen(AGENTS_PORT)
                 .await();
         System.out.println("listening");
     }
 
+    /// Time is counted in ticks, so that it stands still while the process is paused.
+    private void tick(String folder) {
+        vertx.setTimer(TICK_MILLIS, _ -> tick(folder));
+        faults = vertx.fileSystem().readFileBlocking(folder + "/faults").toJsonObject();
+        stop = vertx.fileSystem().readFileBlocking(folder + "/stop").toString();
+        if (stop.isEmpty()) {
+            return;
+        }
+        if (stopsBy(Kind.STOP_CLOSING_PORTS)) {
+            List.copyOf(http2Connections).forEach(connection -> connection.shutdown());
+            http2Connections.clear();
+        }
+        stopMillis += TICK_MILLIS;
+        idleMillis = inFlight > 0 ? 0 : idleMillis + TICK_MILLIS;
+        if (idleMillis == IDLE_MILLIS || stopMillis == STOP_MILLIS_MAX) {
+            System.out.println("finished");
+        }
+    }
+
+    private boolean stopsBy(Kind kind) {
+        return stop.equals(kind.name());
+    }
+
+    private void onWebSocket(ServerWebSocket socket) {
+        inFlight++;
+        socket.textMessageHandler(text -> print("stored", List.of(text))).closeHandler(_ -> inFlight--);
+    }
+
     private void onRequest(HttpServerRequest request) {
+        closeConnectionWithPort(request);
         if ("/health".equals(request.path())) {
             request.response()
-                    .setStatusCode(defect == Defect.FAILS_CHECK ? 503 : 200)
+                    .setStatusCode(defect == Defect.FAILS_CHECK || stopsBy(Kind.STOP_FAILING_CHECK) ? 503 : 200)
                     .end();
         } else {
             request.body().onSuccess(body -> onBody(request, body.toString(ISO_8859_1)));
+        }
+    }
+
+    private void closeConnectionWithPort(HttpServerRequest request) {
+        var connection = request.connection();
+        if (request.version() != HttpVersion.HTTP_2) {
+            request.response().headersEndHandler(_ -> {
+                if (stopsBy(Kind.STOP_CLOSING_PORTS)) {
+                    request.response().putHeader("connection", "close");
+                }
+            });
+        } else if (http2Connections.add(connection)) {
+            connection.closeHandler(_ -> http2Connections.remove(connection));
         }
     }
 
@@ -74,21 +133,32 @@ final class FieldCollector {
                 .toList();
         int status = status(body);
         // As a collector with two exporters does, of which one is full.
-        boolean storesAnyway = status == 503 && faults.containsKey(FieldEvent.Kind.DIRECTOR_FULL.name());
+        boolean storesAnyway = status == 503 && faults.containsKey(Kind.DIRECTOR_FULL.name());
         print(status == 200 ? "stored" : storesAnyway ? "stored refused" : "refused", messages);
         if (defect != Defect.NEVER_ANSWERS) {
-            vertx.setTimer(faults.getInteger(FieldEvent.Kind.DIRECTOR_SLOW.name(), 1), _ -> answer(request, status));
+            inFlight++;
+            idleMillis = 0;
+            vertx.setTimer(delayMillis(request), _ -> {
+                inFlight--;
+                answer(request, status);
+            });
         }
+    }
+
+    private int delayMillis(HttpServerRequest request) {
+        var causes = request.localAddress().port() == AGENTS_PORT
+                ? Stream.of(Kind.DIRECTOR_SLOW, Kind.STOP_CLOSING_PORTS, Kind.STOP_FAILING_CHECK, Kind.ROLLOUT_RUN)
+                : Stream.of(Kind.DIRECTOR_SLOW);
+        return causes.mapToInt(kind -> faults.getInteger(kind.name(), 1)).max().orElseThrow();
     }
 
     private int status(String body) {
         if (defect == Defect.ANSWERS_500 || defect == Defect.NEVER_ANSWERS) {
             return 500;
         }
-        int otherwise = body.contains(FieldMessage.SUSPECT_TEXT)
-                ? faults.getInteger(FieldEvent.Kind.LINES_REFUSED.name(), 200)
-                : 200;
-        return faults.getInteger(FieldEvent.Kind.DIRECTOR_FULL.name(), otherwise);
+        int otherwise =
+                body.contains(FieldMessage.SUSPECT_TEXT) ? faults.getInteger(Kind.LINES_REFUSED.name(), 200) : 200;
+        return faults.getInteger(Kind.DIRECTOR_FULL.name(), otherwise);
     }
 
     private static void answer(HttpServerRequest request, int status) {

@@ -23,7 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// A Director: a [FieldCollector] and a real syslog daemon on one machine. A thread there does the work of a service
-/// manager, and installs the version that the sidecar's update command asks for by a file. *Thread-safe.*
+/// manager, and installs the version that the sidecar's update command asks for by a file. The file `restart` makes it
+/// kill both processes and start them again. *Thread-safe.*
 final class FieldDirector implements AutoCloseable {
     private static final String INSTALL = """
             #!/bin/sh
@@ -60,12 +61,15 @@ final class FieldDirector implements AutoCloseable {
     private final Thread thread;
     private volatile String version = versionWith(0, Defect.NONE);
     private volatile boolean listening;
+    private volatile boolean stopping;
+    private volatile long lastRequestAt;
     private volatile boolean closed;
 
     // Confined to the thread.
     private final Map<String, Long> bytesRead = new HashMap<>();
     private @Nullable Processes processes;
     private long installedAt;
+    private long restartedAt;
 
     private final class Processes {
         final ExternalProgram syslog = daemon.start(
@@ -105,6 +109,7 @@ final class FieldDirector implements AutoCloseable {
         write("wanted", version);
         write("version", version);
         write("faults", "{}");
+        write("stop", "");
         write("syslog.log", "");
         this.thread = network.startThread(name, name, this::run);
     }
@@ -121,6 +126,26 @@ final class FieldDirector implements AutoCloseable {
 
     boolean isListening() {
         return listening;
+    }
+
+    /// When the last request of an Agent arrived.
+    long lastRequestAt() {
+        return lastRequestAt;
+    }
+
+    /// Begins a graceful stop, after which the Director starts again.
+    synchronized void beginStop(Kind kind) {
+        stopping = true;
+        write("stop", kind.name());
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    private synchronized void endStop() {
+        write("stop", "");
+        stopping = false;
     }
 
     /// @param value a status, or a delay in milliseconds
@@ -173,7 +198,13 @@ final class FieldDirector implements AutoCloseable {
             version = wanted;
             installedAt = FieldClock.now();
         }
+        if (!frozen && Files.exists(folder.resolve("restart"))) {
+            restartedAt = FieldClock.now();
+            kill();
+            Files.delete(folder.resolve("restart"));
+        }
         if (processes == null) {
+            endStop();
             processes = new Processes();
         }
         // A daemon with a full disk stops reading, and a slow one reads for a moment every two seconds.
@@ -185,6 +216,10 @@ final class FieldDirector implements AutoCloseable {
         if (listening && !Files.readString(folder.resolve("version")).equals(version)) {
             history.add(Kind.INSTALLATION, name, version, installedAt);
             write("version", version);
+        }
+        if (listening && restartedAt != 0) {
+            history.add(Kind.RESTART, name, "", restartedAt);
+            restartedAt = 0;
         }
     }
 
@@ -216,11 +251,16 @@ final class FieldDirector implements AutoCloseable {
     private void onLine(String line) {
         if (line.endsWith("listening")) {
             listening = processes != null;
+        } else if (line.equals("finished") && stopping) {
+            kill();
         }
         var found = FieldMessage.TEXT.matcher(line);
         if (found.find()) {
-            Objects.requireNonNull(history.messages().get(found.group(1)), line)
-                    .arrivals()
+            var message = Objects.requireNonNull(history.messages().get(found.group(1)), line);
+            if (message.way().isRequest()) {
+                lastRequestAt = FieldClock.now();
+            }
+            message.arrivals()
                     .add(new FieldMessage.Arrival(
                             name, FieldClock.now(), line.startsWith("stored"), line.contains("refused")));
         }

@@ -13,10 +13,15 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         DIRECTOR_HANGS(15, 60),
         DIRECTOR_SLOW(20, 70),
         DIRECTOR_FULL(15, 50),
+        /// A graceful stop: the collector closes its ports, and finishes what it has.
+        STOP_CLOSING_PORTS(0, 1),
+        /// A graceful stop: the collector answers its check with 503, and finishes what it has.
+        STOP_FAILING_CHECK(0, 1),
         LINES_REFUSED(80, 150),
         DRAIN(10, 60),
         GOOD_ROLLOUT(0, 1),
         BAD_ROLLOUT(0, 1),
+        ROLLOUT_RUN(0, 1),
         RELOAD(0, 1),
         TAKEOVER(0, 1),
         GATEWAY_KILLED(5, 40),
@@ -29,9 +34,10 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         /// From the signal until the killed processes have ended.
         DIRECTOR_DIES(0, 0),
         INSTALLATION(0, 0),
+        /// By the program of `usher rollout run`.
+        RESTART(0, 0),
         BAD_VERSION(0, 0),
-        ADDRESS_MOVE(0, 0),
-        LAST_RELEASE(0, 0);
+        ADDRESS_MOVE(0, 0);
 
         final int secondsMin;
         final int secondsMax;

@@ -13,10 +13,13 @@ import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DRAIN;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GATEWAY_CUT_OFF;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GATEWAY_KILLED;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.GOOD_ROLLOUT;
-import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.LAST_RELEASE;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.LINES_REFUSED;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.RESTART;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.REVOCATION;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.ROLLOUT_RUN;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.SPOOL_FULL;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.STOP_CLOSING_PORTS;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.STOP_FAILING_CHECK;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.TAKEOVER;
 
 import dev.usher.gateway.estate.net.field.FieldEvent.Kind;
@@ -49,7 +52,15 @@ final class FieldExcuses {
     /// A replay can still run so long after its cause, as pauses grow to 30 s.
     private static final long REPLAY = 60_000;
 
-    private static final Kind[] FAILURES = {DIRECTOR_KILLED, DIRECTOR_HANGS, DIRECTOR_FULL, BAD_VERSION, GATEWAY_CUT_OFF
+    /// What counts as a Director's failure for syslog.
+    private static final Kind[] FAILURES = {
+        DIRECTOR_KILLED,
+        DIRECTOR_HANGS,
+        DIRECTOR_FULL,
+        BAD_VERSION,
+        GATEWAY_CUT_OFF,
+        STOP_CLOSING_PORTS,
+        STOP_FAILING_CHECK
     };
 
     private final FieldHistory history;
@@ -82,7 +93,17 @@ final class FieldExcuses {
             // The gateway answers for a Director that fails.
             return Optional.empty();
         }
-        return endOfDirector(from, to).or(() -> outage(from - RECOVERY, to));
+        return endOfDirector(from, to)
+                .or(() -> outage(from - RECOVERY, to).filter(_ -> !wasAtRestartingDirector(message, attempt)));
+    }
+
+    /// Such a Director answers what it has, even while no Director is healthy.
+    private boolean wasAtRestartingDirector(FieldMessage message, Attempt attempt) {
+        return message.arrivals().stream()
+                .filter(arrival -> attempt.from() <= arrival.at() && arrival.at() <= attempt.to())
+                .anyMatch(arrival -> history.during(
+                                arrival.at(), attempt.to(), RESTART, STOP_CLOSING_PORTS, STOP_FAILING_CHECK)
+                        .anyMatch(event -> event.target().equals(arrival.host())));
     }
 
     private Optional<FieldEvent> brokenConnection(Attempt attempt) {
@@ -90,9 +111,6 @@ final class FieldExcuses {
                 .findFirst()
                 .or(() -> killsOfHolder()
                         .filter(kill -> attempt.to() >= kill.from() && attempt.from() <= moved(kill))
-                        .findFirst())
-                // That release closes new connections of distant senders.
-                .or(() -> history.during(attempt.from(), attempt.to(), LAST_RELEASE)
                         .findFirst());
     }
 
@@ -106,7 +124,17 @@ final class FieldExcuses {
     /// "No Director is healthy." A rollout accounts for one Director.
     Optional<FieldEvent> outage(long from, long to) {
         var out = history.during(
-                        from, to, DIRECTOR_KILLED, DIRECTOR_HANGS, DIRECTOR_FULL, DRAIN, GOOD_ROLLOUT, BAD_ROLLOUT)
+                        from,
+                        to,
+                        DIRECTOR_KILLED,
+                        DIRECTOR_HANGS,
+                        DIRECTOR_FULL,
+                        DRAIN,
+                        GOOD_ROLLOUT,
+                        BAD_ROLLOUT,
+                        ROLLOUT_RUN,
+                        STOP_CLOSING_PORTS,
+                        STOP_FAILING_CHECK)
                 .toList();
         return out.stream().map(FieldEvent::target).distinct().count() >= FieldInstallation.HOSTS.size()
                 ? Optional.of(out.getFirst())

@@ -122,9 +122,23 @@ final class FieldGateway {
                         .exitCode(120));
     }
 
-    private synchronized JavaProcess launch(Path launcher, String... arguments) {
+    /// Starts a command that calls this gateway's API.
+    JavaProcess startClient(Path launcher, String... arguments) {
+        return launch(
+                List.of("USHER_ADMIN_URL=http://127.0.0.1:8480", "USHER_API_TOKEN=" + token.reveal()),
+                launcher,
+                arguments);
+    }
+
+    private JavaProcess launch(Path launcher, String... arguments) {
+        return launch(List.of(), launcher, arguments);
+    }
+
+    private synchronized JavaProcess launch(List<String> variables, Path launcher, String... arguments) {
         var command = new ArrayList<>(prefix);
-        command.addAll(List.of(FieldInstallation.OWN_SHARE, "env", "-u", "USHER_WARM_UP", launcher.toString()));
+        command.addAll(List.of(FieldInstallation.OWN_SHARE, "env", "-u", "USHER_WARM_UP"));
+        command.addAll(variables);
+        command.add(launcher.toString());
         command.addAll(List.of(arguments));
 
         return JavaProcess.startCommand(folder.resolve(arguments[0] + "-" + ++starts + ".log"), command);

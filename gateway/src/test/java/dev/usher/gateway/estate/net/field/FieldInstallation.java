@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -94,6 +95,12 @@ final class FieldInstallation implements AutoCloseable {
 
     static <T> T pick(Random random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    static void await(String description, BooleanSupplier condition) {
+        if (!FieldClock.await(LIMIT, condition)) {
+            throw new AssertionError("not within " + LIMIT + ": " + description);
+        }
     }
 
     void start(FieldHistory history) throws IOException {

@@ -74,9 +74,8 @@ class FieldRunIT {
             try (var traffic = new FieldTraffic(installation, history)) {
                 FieldClock.await(LIMIT, () -> installation.complaints().isEmpty());
                 assertThat(installation.complaints()).isEmpty();
-                if (!layout.upgrade()
-                        && installation.gateways.stream()
-                                .anyMatch(gateway -> gateway.keepalived.states().contains("FAULT"))) {
+                if (installation.gateways.stream()
+                        .anyMatch(gateway -> gateway.keepalived.states().contains("FAULT"))) {
                     history.addProblem("a gateway was not ready while the cluster was created");
                 }
                 run(installation, traffic, history);
@@ -93,7 +92,7 @@ class FieldRunIT {
             traffic.start(random);
             var actions = new FieldActions(installation, traffic, history);
             if (installation.layout.upgrade()) {
-                actions.upgrade(start);
+                actions.upgrade();
             }
             actions.run(FieldSchedule.draw(random, length));
             FieldClock.pass(Math.max(30_000, start + length.toMillis() - FieldClock.now()));
