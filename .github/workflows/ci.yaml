@@ -13,6 +13,19 @@ permissions:
   contents: read
 
 jobs:
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+        with: {persist-credentials: false}
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: |
+          version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+          [[ $version != *-SNAPSHOT ]] || { echo "version in pom.xml: $version (expected: ${version%-SNAPSHOT})" && exit 1; }
+          [[ $GITHUB_REF_NAME == "v$version" ]] || { echo "tag: $GITHUB_REF_NAME (expected: v$version)" && exit 1; }
+
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -32,6 +45,7 @@ jobs:
       - run: .ci/lint
 
   full:
+    needs: version
     strategy:
       fail-fast: false
       matrix:
@@ -72,10 +86,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: {persist-credentials: false}
-      - name: Compare the tag with the version
-        run: |
-          version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
-          [[ $GITHUB_REF_NAME == "v$version" ]] || { echo "tag: $GITHUB_REF_NAME (expected: v$version)" && exit 1; }
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: "25"}
       - run: docker/package
@@ -93,3 +103,21 @@ jobs:
           name: usher-${{ github.ref_name }}
           path: release
           if-no-files-found: error
+
+  # Artifacts expire. This is a job of its own, so that the build runs without the right to write.
+  release:
+    needs: packages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions: {contents: write}
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          name: usher-${{ github.ref_name }}
+          path: release
+      - run: |
+          gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title "Usher ${GITHUB_REF_NAME#v}" \
+            --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
