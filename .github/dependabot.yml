@@ -1,8 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    # The last two are modules only in profiles.
-    directories: [/, /benchmarks, /interop]
+    directory: /
     schedule: {interval: weekly}
     ignore:
       # Released sidecars share a cluster with new ones, which needs the same minor version.

@@ -2,9 +2,6 @@
 
 ARG BASE=docker.io/library/debian:12-slim
 
-# This stage is never built. Dependabot reads only a literal FROM; give BASE and checks/environment the tag that it proposes.
-FROM docker.io/library/debian:12-slim AS watched
-
 # Takes from Debian only the C library, bash for the launcher, and the programs that the gateway, its health check, the quickstart
 # and the scripts of compose.yaml call. status.d tells vulnerability scanners which packages they are from.
 FROM $BASE AS debian
