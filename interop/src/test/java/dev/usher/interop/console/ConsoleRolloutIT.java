@@ -172,6 +172,10 @@ class ConsoleRolloutIT extends BrowserTestCase {
                 .containsText(new String[] {"Undone", "Aborted"});
         assertUsable(page);
         assertListed(page, "The update to 1.2.0 failed on director-");
+
+        button(page, "Undo").click();
+        button(page, "Undo update").click();
+        assertThat(heading(page, "Update from 1.0.0 to 1.2.0 was undone")).isVisible();
     }
 
     private static void assertListed(Page page, String text) {

@@ -243,7 +243,8 @@ record RolloutFormatter(ZoneId zone) {
             case "idle" -> List.of("To start one: usher rollout start " + cluster + " VERSION --watch");
             case "paused" -> List.of("To continue:  usher rollout resume " + cluster + " --watch");
             case "completed" -> anyUpdated ? List.of(undo) : List.of();
-            case "failed", "aborted" -> anyUpdated ? List.of(retry, undo) : List.of(retry);
+            case "failed" -> List.of(retry, anyUpdated ? undo : "To give up:   usher rollout undo " + cluster);
+            case "aborted" -> anyUpdated ? List.of(retry, undo) : List.of(retry);
             case "undone" -> List.of(retry);
             default -> List.of("To follow it: usher rollout status " + cluster + " --watch");
         };

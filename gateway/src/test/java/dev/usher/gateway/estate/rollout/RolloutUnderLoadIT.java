@@ -99,6 +99,9 @@ class RolloutUnderLoadIT {
             assertThat(status.lastStep("state")).isEqualTo("rolled_back");
             assertThat(status.lastStep("problem")).isNotEmpty();
             assertThat(status.lastStep("output")).contains(output).hasSizeLessThanOrEqualTo(8192);
+
+            rollout.command("undo");
+            assertThat(rollout.status().state()).isEqualTo("undone");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.rollout.plan.RolloutIntent.Goal;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import dev.usher.gateway.core.model.DirectorName;
+import dev.usher.gateway.core.status.ClusterUpdateStatus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -89,11 +90,21 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
         return done(withIntent(rollout, intent).withQueued(null));
     }
 
-    /// Takes all Directors of the latest rollout back, also after its end.
+    /// Takes all Directors of the latest rollout back, also after its end. A failure after which all are back is undone
+    /// at once, which ends its warning.
     public ChangeResult<ClusterUpdateRecord> undo() {
         var rollout = state.rollout();
         if (rollout == null) {
             return rejected("", Code.NO_ROLLOUT, "rollout: none (expected: one to undo)");
+        }
+        boolean undoing = rollout.intent().goal() == Goal.UNDO && !rollout.hasEnded();
+        var intent = rollout.intent().withGoal(Goal.UNDO, 1);
+        var next = undoing ? intent : intent.withSkipped(Set.of());
+        boolean allAreBack = rollout.isFromBackup(cluster)
+                ? cluster.count(director -> !VersionSyntax.isSame(director.version(), rollout.from())) == 0
+                : rollout.withIntent(next).remainingChanges(cluster).isEmpty();
+        if (rollout.state() == ClusterUpdateStatus.State.FAILED && allAreBack) {
+            return done(state.withRollout(rollout.withIntent(next).end(rollout.reason(), rollout.endedMillis())));
         }
         if (rollout.isFromBackup(cluster)) {
             return rejected(
@@ -101,11 +112,7 @@ public record OperatorRolloutRules(ClusterUpdateRecord state, ObservedCluster cl
                     Code.NO_ROLLOUT,
                     RolloutPlanner.FROM_BACKUP + " (expected: a start of the version to go back to)");
         }
-        boolean undoing = rollout.intent().goal() == Goal.UNDO && !rollout.hasEnded();
-        var intent = rollout.intent().withGoal(Goal.UNDO, 1);
-        var next = undoing ? intent : intent.withSkipped(Set.of());
-        if (rollout.hasEnded()
-                && rollout.withIntent(next).remainingChanges(cluster).isEmpty()) {
+        if (rollout.hasEnded() && allAreBack) {
             return rejected(
                     "",
                     Code.NOTHING_TO_UPDATE,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Sums a rollout up for the conditions of its cluster and Directors.
 final class RolloutProgressRules {
-    /// A failure that left no Director at the new version cannot be undone, so it is shown only for this long.
+    /// A failure that left no Director at the new version needs no repair, so it is shown at most for this long.
     private static final Duration REVERTED_FAILURE_SHOWN = Duration.ofDays(3);
 
     private RolloutProgressRules() {}

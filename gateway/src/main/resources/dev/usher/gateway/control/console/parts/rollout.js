@@ -180,8 +180,11 @@ function choices(rollout) {
     ]
       .filter(Boolean)
       .join('; ') || 'All Directors keep their version';
-  const undo = `Every updated Director goes back${from ? ` to ${from}` : ''}, one at a time.`;
-  const canUndo = state !== 'rolling_back' && (done.length || rollout.steps.at(-1)?.state === 'failed');
+  const anyChanged = done.length || rollout.steps.at(-1)?.state === 'failed';
+  const undo = anyChanged
+    ? `Every updated Director goes back${from ? ` to ${from}` : ''}, one at a time.`
+    : 'The warning about this update ends.';
+  const canUndo = state === 'failed' || (state !== 'rolling_back' && anyChanged);
 
   const atOnce = (name, effect) =>
     html`<li><span>${effect}</span>${button(words(name), () => perform(() => command(rollout, name)))}</li>`;

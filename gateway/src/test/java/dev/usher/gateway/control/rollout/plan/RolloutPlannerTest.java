@@ -338,9 +338,9 @@ class RolloutPlannerTest {
     }
 
     @Test
-    void aFailureThatChangedNothingCannotBeUndone() {
+    void anAbortThatChangedNothingCannotBeUndone() {
         three.pass(2);
-        three.report(Phase.ROLLED_BACK, "exit code 1");
+        three.command(OperatorRolloutRules::abort);
         three.run(10);
 
         assertThat(three.command(OperatorRolloutRules::undo)).contains("at 2.5.0: none");

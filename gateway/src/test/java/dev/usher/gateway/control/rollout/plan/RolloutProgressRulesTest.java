@@ -55,6 +55,39 @@ class RolloutProgressRulesTest {
         assertThat(Objects.requireNonNull(failed.step()).text()).isEqualTo("not healthy");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"installation", "soak", "rollback", "backup"})
+    void anUndoEndsAFailureThatLeftAllDirectorsAtTheirVersion(String failed) {
+        cluster.configure("'method': 'immediate', 'version': '2.5.0'");
+        cluster.pass(5);
+        switch (failed) {
+            case "installation" -> cluster.report(Phase.ROLLED_BACK, "not healthy");
+            case "rollback" -> cluster.report(Phase.ROLLBACK_FAILED, "exit code 1");
+            case "soak" -> {
+                cluster.run(3);
+                cluster.director(1).traffic = new TrafficSinceReturn(9, 9, 9, 0, false);
+            }
+            default -> {
+                var backup = cluster.state;
+                cluster.run(60);
+                cluster.command(OperatorRolloutRules::undo);
+                cluster.run(60);
+                cluster.state = backup;
+            }
+        }
+        cluster.run(60);
+        assertThat(progress()).isNotNull();
+        var steps = cluster.steps();
+        var reason = cluster.rollout().reason();
+
+        assertThat(cluster.command(OperatorRolloutRules::undo)).isEmpty();
+
+        assertThat(progress()).isNull();
+        cluster.run(300);
+        assertThat(cluster.summary()).isEqualTo("undone: " + reason);
+        assertThat(cluster.steps()).isEqualTo(steps);
+    }
+
     private RolloutProgress failStep() {
         cluster.report(Phase.ROLLED_BACK, "not healthy");
         cluster.pass(5);
