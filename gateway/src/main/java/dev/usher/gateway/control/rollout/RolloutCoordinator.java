@@ -294,7 +294,12 @@ final class RolloutCoordinator {
         var estate = transaction.estate().orElse(new CertificateAuthorityAndEnrolmentRows.EstateRow("", 0));
         var exchanged = before.state().active() == null
                 ? StoredSoakReports.NONE
-                : StoredSoakReports.exchange(transaction, name, dependencies.self(), own.report);
+                : StoredSoakReports.exchange(
+                        transaction,
+                        name,
+                        dependencies.self(),
+                        own.report,
+                        before.state().openStep());
         var observed = own.addTo(dependencies.observer().observe(cluster, before, transaction), exchanged.others());
         var result = next(before.state(), self.withEpoch(estate.epoch()), cluster, observed, before.readMillis());
         before.write(rows, name, result.state());

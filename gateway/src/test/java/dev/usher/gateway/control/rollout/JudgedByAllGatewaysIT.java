@@ -47,6 +47,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Two coordinators on one store judge the first step of a rollout. The Directors' ports are real; sidecars, health
 /// checks and traffic are scripted.
@@ -171,12 +174,81 @@ class JudgedByAllGatewaysIT {
         IntStream.range(0, 12).forEach(_ -> round(other, coordinator));
 
         time.stepWallClock(Duration.ofMinutes(1));
-        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
-                var statement = connection.createStatement()) {
-            statement.executeUpdate("update gateway_overview set written = written - 60000");
-        }
+        execute("update gateway_overview set written = written - 60000");
 
         assertThat(endOfStep().problem()).isEqualTo("stayed ejected at 2.5.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update gateway_overview set written = written - 20000",
+                "delete from gateway_overview",
+                "update gateway set seen = seen - 6000"
+            })
+    void theFailuresAtAnOverloadedGatewayAreAwaited(String delay) throws SQLException {
+        install();
+        other.requests = 50;
+        other.faults = 50;
+
+        execute(delay);
+        IntStream.range(0, 25).forEach(_ -> round(coordinator));
+
+        assertThat(rollout().reason()).isEqualTo("no report on the soak of " + TARGET + " from g2");
+        assertThat(endOfStep().problem()).startsWith("failed 50 of 50 requests");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seen = seen - 30000", "settings_level = 6"})
+    void aGatewayThatIsDeadOrTooOldToReportIsNotAwaited(String change) throws SQLException {
+        install();
+
+        execute("delete from gateway_overview");
+        execute("update gateway set " + change + " where name = 'g2'");
+        IntStream.range(0, 10).forEach(_ -> round(coordinator));
+
+        assertThat(rollout().steps().getFirst().state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "delete from gateway_overview, DONE",
+        "update gateway_overview set written = written - 600000, DONE",
+        "update gateway_overview set written = written - 60000, SOAKING"
+    })
+    void aGatewayThatMissedTheDrainIsAwaitedOnlyIfItHasTheCluster(String lastReport, RolloutStep.State state)
+            throws SQLException {
+        install();
+        var record = new JsonObject(StoredRolloutFormat.encode(rollout()));
+        record.getJsonArray("steps").getJsonObject(0).put("unconfirmed_gateways", List.of("g2"));
+        store.writeInternalState(transaction -> {
+                    transaction.rollouts().putRecord(cluster.name(), 1, record.encode());
+                    return 0;
+                })
+                .join();
+
+        execute(lastReport);
+        IntStream.range(0, 10).forEach(_ -> round(coordinator));
+
+        assertThat(rollout().steps().getFirst().state()).isEqualTo(state);
+    }
+
+    @Test
+    void aProcessThatAnotherHasReplacedIsNotAwaited() throws SQLException {
+        install();
+
+        execute("update gateway set name = 'g2 old', seen = seen - 6000 where name = 'g2'");
+        execute("update gateway_overview set gateway = 'g2 old' where gateway = 'g2'");
+        IntStream.range(0, 10).forEach(_ -> round(other, coordinator));
+
+        assertThat(rollout().steps().getFirst().state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    private void execute(String update) throws SQLException {
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+                var statement = connection.createStatement()) {
+            statement.executeUpdate(update);
+        }
     }
 
     private void install() {

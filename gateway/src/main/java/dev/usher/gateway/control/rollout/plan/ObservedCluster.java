@@ -41,7 +41,7 @@ public record ObservedCluster(
 
     public ObservedCluster withReports(SoakReport own, List<SoakReport.Received> others) {
         var all = new ArrayList<>(others);
-        all.add(new SoakReport.Received(own, true, 0));
+        all.add(new SoakReport.Received("", own, true, 0));
         return new ObservedCluster(enabled, directors, liveGateways, ports, all);
     }
 

@@ -39,7 +39,7 @@ record OpenStepPlanner(
     /// An ejection may be left from the previous version, or caused by one Agent; it ends within this time.
     private static final long EJECTION_MILLIS_MAX = 60_000;
 
-    /// Missing evidence prolongs a soak by at most this. It suffices for five requests to time out one after the other.
+    /// A doubt prolongs a soak by at most this. It suffices for five requests to time out one after the other.
     private static final long DOUBT_MILLIS_MAX = 600_000;
 
     RolloutDecision next() {
@@ -234,18 +234,26 @@ record OpenStepPlanner(
                     ? rollout
                     : rollout.waitingFor("no gateway can connect to " + names(closed) + " of " + target.name());
         }
-        boolean judged = !step.change().rollback();
-        var inDoubt = gates.servicesInDoubt(findings.traffic());
-        if (judged && !inDoubt.isEmpty() && endedMillis < DOUBT_MILLIS_MAX) {
-            return rollout.waitingFor(target.name() + " has yet to serve requests for " + names(inDoubt));
+        if (step.change().rollback()) {
+            return rollout.withStep(step.soaked(false, now));
         }
-        if (judged && findings.repeatsSoak() && endedMillis < DOUBT_MILLIS_MAX) {
+        var traffic = findings.traffic();
+        var inDoubt = gates.servicesInDoubt(traffic);
+        if (traffic.hasOnlyFailed() || (!inDoubt.isEmpty() && endedMillis < DOUBT_MILLIS_MAX)) {
+            return rollout.waitingFor(
+                    target.name() + " has yet to serve requests" + (inDoubt.isEmpty() ? "" : " for " + names(inDoubt)));
+        }
+        if (findings.repeatsSoak() && endedMillis < DOUBT_MILLIS_MAX) {
             return rollout.waitingFor("a gateway had lost all Directors, so " + target.name() + " soaks again");
         }
-        return judged && gates.awaitsReport(findings, endedMillis)
-                ? rollout
-                : pauseAfterCanaries(rollout.withStep(
-                        step.soaked(judged && findings.traffic().requests() == 0, now)));
+        var awaited = gates.awaitedGateways(findings, endedMillis);
+        if (!awaited.isEmpty()) {
+            return endedMillis < SoakFindings.DELAY_MILLIS_MAX
+                    ? rollout
+                    : rollout.waitingFor(
+                            "no report on the soak of " + target.name() + " from " + String.join(", ", awaited));
+        }
+        return pauseAfterCanaries(rollout.withStep(step.soaked(traffic.requests() == 0, now)));
     }
 
     private static String names(List<ServiceName> services) {

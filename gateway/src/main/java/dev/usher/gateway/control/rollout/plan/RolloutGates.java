@@ -126,8 +126,8 @@ class RolloutGates {
         return traffic.servicesThat(ServiceAnswers::isInDoubt);
     }
 
-    boolean awaitsReport(SoakFindings findings, long endedMillis) {
-        return findings.awaitsReport(endedMillis);
+    List<String> awaitedGateways(SoakFindings findings, long endedMillis) {
+        return findings.awaitedGateways(endedMillis);
     }
 
     /// The services that must accept connections after a step, by what they did before it.

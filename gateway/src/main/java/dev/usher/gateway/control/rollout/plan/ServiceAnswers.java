@@ -18,6 +18,13 @@ public record ServiceAnswers(AnswerCounts own, AnswerCounts others) {
                 || isFarLarger(own.unanswered() + own.waiting(), others.unanswered() + others.waiting());
     }
 
+    /// Whether it has failed requests and answered none well, unlike its peers.
+    boolean hasOnlyFailed() {
+        return own.faults() > 0
+                && own.faults() + own.waiting() >= own.requests()
+                && isFarLarger(own.requests(), others.faults());
+    }
+
     private boolean isFarLarger(long count, long otherCount) {
         return TrafficSinceReturn.isFarLargerShare(count, own.requests(), otherCount, others.requests());
     }

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the reports of all gateways together say about one step. Released gateways report nothing. *Immutable.*
+/// What the reports of all gateways together say about one step. Those up to 0.4.0 report nothing. *Immutable.*
 record SoakFindings(String stepId, List<SoakReport.Received> reports) {
 
     /// A failure counts after this time, since a gateway loses and regains its Directors one by one, and a Director
     /// opens its ports one by one.
     static final long LASTING_MILLIS = 10_000;
 
-    /// For how long a report is waited for, and for how long it stands for the present.
+    /// For how long a report stands for the present, and may be missing before the rollout says so.
     static final long DELAY_MILLIS_MAX = 15_000;
 
     /// For how long from the start of a drain gateways try the ports of the old version, and are waited for.
@@ -67,20 +67,35 @@ record SoakFindings(String stepId, List<SoakReport.Received> reports) {
         return ofStep(current()).anyMatch(report -> report.closedMillis() >= LASTING_MILLIS);
     }
 
-    /// Whether a gateway has not reported since the soak ended, which was `endedMillis` ago.
-    boolean awaitsReport(long endedMillis) {
-        return endedMillis < DELAY_MILLIS_MAX
-                && current()
-                        .anyMatch(each -> each.ageMillis() > endedMillis
-                                || !each.report().step().equals(stepId));
+    /// The live gateways without a current report on the whole soak, which ended `endedMillis` ago.
+    List<String> awaitedGateways(long endedMillis) {
+        return reports.stream()
+                .filter(SoakReport.Received::live)
+                .filter(each -> !coversSoak(each, endedMillis))
+                .map(SoakReport.Received::gateway)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private boolean coversSoak(SoakReport.Received received, long endedMillis) {
+        var report = received.report();
+        return isCurrent(received) && received.ageMillis() <= endedMillis && isOfStep(report) && !report.early();
+    }
+
+    private static boolean isCurrent(SoakReport.Received received) {
+        return received.live() && received.ageMillis() < DELAY_MILLIS_MAX;
+    }
+
+    private boolean isOfStep(SoakReport report) {
+        return report.step().equals(stepId);
     }
 
     private Stream<SoakReport.Received> current() {
-        return reports.stream().filter(each -> each.live() && each.ageMillis() < DELAY_MILLIS_MAX);
+        return reports.stream().filter(SoakFindings::isCurrent);
     }
 
     private Stream<SoakReport> ofStep(Stream<SoakReport.Received> received) {
-        return received.map(SoakReport.Received::report)
-                .filter(report -> report.step().equals(stepId));
+        return received.map(SoakReport.Received::report).filter(this::isOfStep);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 /// @param closedMillis for how long without a break it has passed its checks while a required port was closed
 /// @param repeatsSoak whether this gateway has lost all Directors so recently that its senders have not had a whole
 /// soak
+/// @param early whether this gateway has held the Director out of rotation less than a soak ago; absent from 0.5.0
 public record SoakReport(
         String step,
         TrafficSinceReturn traffic,
@@ -21,9 +22,11 @@ public record SoakReport(
         long failingMillis,
         Map<ServiceName, Boolean> ports,
         long closedMillis,
-        boolean repeatsSoak) {
+        boolean repeatsSoak,
+        boolean early) {
 
-    public static final SoakReport NONE = new SoakReport("", TrafficSinceReturn.NONE, false, 0, Map.of(), 0, false);
+    public static final SoakReport NONE =
+            new SoakReport("", TrafficSinceReturn.NONE, false, 0, Map.of(), 0, false, false);
 
     static String drainOf(String stepId) {
         return stepId + "/drain";
@@ -31,10 +34,15 @@ public record SoakReport(
 
     /// A report as a coordinator has it.
     ///
-    /// @param live whether its process has a recent heartbeat
-    public record Received(SoakReport report, boolean live, long ageMillis) {
+    /// @param gateway its name; empty for the coordinator's own report
+    /// @param live whether its process may still have traffic for the cluster
+    public record Received(String gateway, SoakReport report, boolean live, long ageMillis) {
+        public Received notLive() {
+            return new Received(gateway, report, false, ageMillis);
+        }
+
         public Received withAge(long millis) {
-            return new Received(report, live, millis);
+            return new Received(gateway, report, live, millis);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.rollout.plan;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.status.ClusterUpdateStatus;
+import dev.usher.membership.protocol.UpdateStepRules;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,11 @@ public final class SoakWatch {
 
     /// Whether the Director was ejected at its old version, and has not been healthy since.
     private boolean ejectedBefore;
+
+    /// The last step for which this gateway has held a Director out of rotation, and until when.
+    private String heldStepId = "";
+
+    private long heldNanos;
 
     private boolean cutOff;
     private @Nullable Long repeatEndNanos;
@@ -90,6 +96,7 @@ public final class SoakWatch {
 
     /// @param nanos by the monotonic clock
     public SoakReport next(@Nullable Rollout active, ObservedCluster cluster, long nanos) {
+        noteHoldsBySidecars(cluster, nanos);
         var step = active == null ? null : active.openStep();
         var target = step == null ? null : cluster.director(step.director());
         if (active == null || step == null || target == null) {
@@ -98,7 +105,7 @@ public final class SoakWatch {
         if (!active.stepId(step).equals(stepId)) {
             stepId = active.stepId(step);
             // A gateway that has missed the drain still has the counts of the old version.
-            disregarded = target.traffic();
+            disregarded = stepId.equals(heldStepId) ? TrafficSinceReturn.NONE : target.traffic();
             wasFailing = false;
             wasClosed = false;
             oldPorts = null;
@@ -116,6 +123,8 @@ public final class SoakWatch {
         if (target.takenOut()) {
             // Its counts begin again.
             disregarded = TrafficSinceReturn.NONE;
+            heldStepId = stepId;
+            heldNanos = nanos;
         } else if (cutOff) {
             disregarded = target.traffic();
             failingMillis = 0;
@@ -125,7 +134,22 @@ public final class SoakWatch {
         if (drainsOldVersion(step)) {
             return reportOldPorts(cluster.ports().get(target.name()));
         }
-        return step.state() == RolloutStep.State.SOAKING ? report(step, cluster, target, nanos) : SoakReport.NONE;
+        boolean early = stepId.equals(heldStepId)
+                && nanos - heldNanos < active.options().soak().toNanos();
+        return step.state() == RolloutStep.State.SOAKING
+                ? report(step, cluster, target, early, nanos)
+                : SoakReport.NONE;
+    }
+
+    /// A gateway follows a sidecar's step at once, and may read it in the store only when the new version has traffic.
+    private void noteHoldsBySidecars(ObservedCluster cluster, long nanos) {
+        for (var director : cluster.directors()) {
+            var sidecar = director.sidecar();
+            if (sidecar != null && director.isHeldBySidecar()) {
+                heldStepId = UpdateStepRules.stepId(sidecar.getUpdateStep().getUpdate());
+                heldNanos = nanos;
+            }
+        }
     }
 
     private SoakReport reportOldPorts(@Nullable Map<ServiceName, Boolean> tried) {
@@ -138,7 +162,8 @@ public final class SoakWatch {
         }
         return oldPorts == null
                 ? SoakReport.NONE
-                : new SoakReport(SoakReport.drainOf(stepId), TrafficSinceReturn.NONE, false, 0, oldPorts, 0, false);
+                : new SoakReport(
+                        SoakReport.drainOf(stepId), TrafficSinceReturn.NONE, false, 0, oldPorts, 0, false, false);
     }
 
     /// Whether this gateway reached the old version, but not at that port.
@@ -146,7 +171,8 @@ public final class SoakWatch {
         return oldPorts != null && oldPorts.containsValue(true) && !oldPorts.getOrDefault(service, true);
     }
 
-    private SoakReport report(RolloutStep step, ObservedCluster cluster, ObservedDirector target, long nanos) {
+    private SoakReport report(
+            RolloutStep step, ObservedCluster cluster, ObservedDirector target, boolean early, long nanos) {
         var ports = cluster.ports().getOrDefault(target.name(), Map.of());
         boolean failing = gates.failsAlone(cluster, target)
                 && !(ejectedBefore && target.traffic().ejected());
@@ -168,6 +194,7 @@ public final class SoakWatch {
                 failing ? failingMillis : 0,
                 ports,
                 closedMillis,
-                repeatEndNanos != null && nanos - repeatEndNanos < 0);
+                repeatEndNanos != null && nanos - repeatEndNanos < 0,
+                early);
     }
 }

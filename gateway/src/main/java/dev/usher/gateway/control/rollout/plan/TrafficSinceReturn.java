@@ -38,6 +38,15 @@ public record TrafficSinceReturn(
         return errors >= ERRORS_MIN && isFarLargerShare(errors, requests, otherErrors, otherRequests);
     }
 
+    /// Whether the Director, or one of its services, has failed requests and answered none well.
+    boolean hasOnlyFailed() {
+        long waiting = services.values().stream()
+                .mapToLong(answers -> answers.own().waiting())
+                .sum();
+        return (errors > 0 && errors + waiting >= requests)
+                || services.values().stream().anyMatch(ServiceAnswers::hasOnlyFailed);
+    }
+
     List<ServiceName> servicesThat(Predicate<ServiceAnswers> condition) {
         return services.entrySet().stream()
                 .filter(each -> condition.test(each.getValue()))

@@ -138,8 +138,8 @@ class RolloutPlannerSim {
     void findsASoakThatDoesNotWaitForLateReports() {
         assertFinds("done although its requests fail", new RolloutGates() {
             @Override
-            boolean awaitsReport(SoakFindings findings, long endedMillis) {
-                return false;
+            List<String> awaitedGateways(SoakFindings findings, long endedMillis) {
+                return List.of();
             }
         });
     }

@@ -44,6 +44,9 @@ final class ScriptedRollout {
 
     private final SoakWatch watch = new SoakWatch();
 
+    /// The monotonic clock, while tests may set `now`.
+    private long passedSeconds;
+
     static final class Machine {
         String version = "2.4.0";
         String duplicateSidecars = "";
@@ -134,7 +137,7 @@ final class ScriptedRollout {
                     machine.healthy && machine.reachable ? machine.availableMillis + 1_000 : 0);
             var self = new CoordinatorLease.Candidate(gateway, 1, state.lease().term(), false);
             var observed = observe();
-            var own = watch.next(state.active(), observed, TimeUnit.MILLISECONDS.toNanos(now));
+            var own = watch.next(state.active(), observed, TimeUnit.SECONDS.toNanos(++passedSeconds));
             var result = new ClusterUpdatePlanner()
                     .next(
                             state.withSettingsOf(gateway, update, now),

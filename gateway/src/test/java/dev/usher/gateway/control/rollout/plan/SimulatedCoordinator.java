@@ -51,9 +51,8 @@ final class SimulatedCoordinator {
         watch = new SoakWatch(gates);
     }
 
-    /// Reports are late by less than a coordinator waits.
     void delayReports(Random random) {
-        lateUntil = storedMillis + random.nextInt(12_000);
+        lateUntil = storedMillis + random.nextInt(40_000);
     }
 
     /// One second of traffic. The failures of the other Directors are left out, as if all Agents stuck to one.
@@ -108,7 +107,11 @@ final class SimulatedCoordinator {
         var others = new ArrayList<SoakReport.Received>();
         for (var other : all) {
             if (other.index != index) {
-                others.add(new SoakReport.Received(other.stored, other.usesStore(), now - other.storedMillis));
+                others.add(new SoakReport.Received(
+                        RolloutSimulation.GATEWAYS.get(other.index),
+                        other.stored,
+                        other.usesStore(),
+                        now - other.storedMillis));
             }
         }
         return observed.withReports(report, others);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.status.AnswerCounts;
+import dev.usher.membership.protocol.proto.UpdateStep.Phase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How the first step of a rollout is judged by the reports of several gateways, and by ports.
 class SoakFindingsTest {
@@ -36,12 +38,65 @@ class SoakFindingsTest {
         assertThat(after(0).checks().withoutTraffic()).isEqualTo(withoutTraffic);
     }
 
-    @Test
-    void aReportIsAwaitedFor15Seconds() {
-        cluster.reports = List.of(new SoakReport.Received(SoakReport.NONE, true, 0));
+    @ParameterizedTest
+    @ValueSource(longs = {0, 60_000})
+    void aReportIsAwaitedForAsLongAsItsGatewayLives(long ageMillis) {
+        cluster.reports = List.of(new SoakReport.Received("g2", SoakReport.NONE, true, ageMillis));
+        assertThat(after(1_000).state()).isEqualTo(RolloutStep.State.SOAKING);
+        assertThat(cluster.summary()).isEqualTo("waiting: no report on the soak of d1 from g2");
 
-        assertThat(after(34).state()).isEqualTo(RolloutStep.State.SOAKING);
+        cluster.reports = List.of(new SoakReport.Received("g2", SoakReport.NONE, false, ageMillis));
         assertThat(after(1).state()).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "too few errors for a rollback, 4, 4, 4, 4, 0",
+        "broken connections, 3, 3, 3, 0, 0",
+        "beside peers that fail too, 50, 50, 50, 50, 100",
+        "beside another service that works, 999, 2, 2, 2, 0"
+    })
+    void aVersionThatHasOnlyFailedPassesOnlyOnceItAnswersWell(
+            String name, int requests, int errors, int httpRequests, int httpFaults, int otherErrors) {
+        var answers = new ServiceAnswers(
+                new AnswerCounts(httpRequests, 0, 0, httpFaults), new AnswerCounts(100, 0, 0, otherErrors));
+        var failed = new TrafficSinceReturn(requests, errors, 100, otherErrors, false, Map.of(HTTP, answers));
+        otherReports(failed, true, 0);
+        assertThat(after(1_000).state()).as(name).isEqualTo(RolloutStep.State.SOAKING);
+        assertThat(cluster.summary()).startsWith("waiting: d1 has yet to serve requests");
+
+        var good = new ServiceAnswers(new AnswerCounts(100, 0, 0, 0), AnswerCounts.NONE);
+        otherReports(failed.plus(new TrafficSinceReturn(100, 0, 0, 0, false, Map.of(HTTP, good))), true, 0);
+        assertThat(after(1).state()).as(name).isEqualTo(RolloutStep.State.DONE);
+    }
+
+    @Test
+    void aGatewayThatReadsTheStepLateKeepsTheFailuresSinceItsOwnHold() {
+        var watch = new SoakWatch();
+        cluster.report(Phase.INSTALLING, "");
+        watch.next(null, cluster.observe(), 0);
+        cluster.report(Phase.INSTALLED, "");
+        cluster.director(1).traffic = new TrafficSinceReturn(9, 9, 18, 0, false);
+
+        assertThat(watch.next(cluster.rollout(), cluster.observe(), 1).traffic().errors())
+                .isEqualTo(9);
+    }
+
+    @Test
+    void aGatewayThatEndsItsHoldLateGetsAWholeSoak() {
+        var other = new SoakWatch();
+        var view = new ScriptedRollout(3);
+        var installing = cluster.director(1).status.getUpdateStep().toBuilder().setPhase(Phase.INSTALLING);
+        view.director(1).status.setUpdateStep(installing);
+        int second = 0;
+        for (; second < 100 && after(0).state() == RolloutStep.State.SOAKING; second++) {
+            var observed = (second <= 25 ? view : cluster).observe();
+            var report = other.next(cluster.rollout(), observed, TimeUnit.SECONDS.toNanos(second));
+            cluster.reports = List.of(new SoakReport.Received("g2", report, true, 0));
+            cluster.run(1);
+        }
+
+        assertThat(second).isEqualTo(25 + 20 + 1);
     }
 
     @Test
@@ -54,7 +109,7 @@ class SoakFindingsTest {
     @ParameterizedTest
     @CsvSource({"true, FAILED", "false, DONE"})
     void anEjectionCountsWhileItsGatewayLives(boolean live, RolloutStep.State end) {
-        otherReports(new TrafficSinceReturn(3, 3, 9, 0, true), live, 0);
+        otherReports(new TrafficSinceReturn(9, 3, 9, 0, true), live, 0);
 
         assertThat(after(80).state()).isEqualTo(end);
     }
@@ -131,7 +186,7 @@ class SoakFindingsTest {
         var drain = SoakReport.drainOf(
                 cluster.rollout().stepId(cluster.rollout().steps().get(1)));
         cluster.reports = List.of(new SoakReport.Received(
-                new SoakReport(drain, TrafficSinceReturn.NONE, false, 0, OPEN, 0, false), false, 0));
+                "g2", new SoakReport(drain, TrafficSinceReturn.NONE, false, 0, OPEN, 0, false, false), false, 0));
 
         cluster.run(100);
 
@@ -177,7 +232,7 @@ class SoakFindingsTest {
         "hangs for some requests, 20, 5, 0, 0, 0, FAILED, FAILED",
         "one endless long poll, 1, 0, 1, 0, 0, SOAKING, DONE",
         "no answer yet beside slow peers, 9, 0, 9, 0, 50, SOAKING, DONE",
-        "only abandoned requests, 4, 4, 0, 0, 0, SOAKING, DONE",
+        "only abandoned requests, 4, 4, 0, 0, 0, SOAKING, SOAKING",
         "a few abandoned requests, 50, 6, 0, 0, 0, DONE, DONE",
         "as slow as its peers, 50, 0, 30, 0, 50, DONE, DONE",
         "times out as its peers do, 50, 40, 10, 80, 20, SOAKING, DONE",
@@ -223,7 +278,7 @@ class SoakFindingsTest {
                 machine.reachable = second >= awaySeconds;
             }
             var report = other.next(cluster.rollout(), view.observe(), TimeUnit.SECONDS.toNanos(second));
-            cluster.reports = List.of(new SoakReport.Received(report, true, 0));
+            cluster.reports = List.of(new SoakReport.Received("g2", report, true, 0));
             cluster.run(1);
         }
 
@@ -239,8 +294,9 @@ class SoakFindingsTest {
                 traffic.ejected() ? 60_000 : 0,
                 OPEN,
                 0,
+                false,
                 false);
-        cluster.reports = List.of(new SoakReport.Received(report, live, ageMillis));
+        cluster.reports = List.of(new SoakReport.Received("g2", report, live, ageMillis));
     }
 
     private RolloutStep after(int seconds) {
