@@ -100,6 +100,7 @@ final class AdminBuilder {
                 info,
                 control.clusterStates(),
                 control.holds(),
+                control.directorTotals(),
                 context.snapshots(),
                 data.health(),
                 operatorAccess.authenticationDependencies(),

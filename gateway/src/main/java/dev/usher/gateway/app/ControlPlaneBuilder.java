@@ -20,10 +20,13 @@ import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
 import dev.usher.gateway.control.reconcile.RosterWatcherRegistry;
 import dev.usher.gateway.control.reconcile.SharedStoreHeartbeat;
 import dev.usher.gateway.control.reconcile.StoreComponents;
+import dev.usher.gateway.control.report.DirectorReporter;
+import dev.usher.gateway.control.report.DirectorTotals;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutDependencies;
 import dev.usher.gateway.control.rollout.RolloutPoller;
 import dev.usher.gateway.control.rollout.RolloutRepository;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.token.AccessTokenLifecycle;
 import dev.usher.gateway.control.token.AccessTokenLifecycle.DeclaredConfiguration;
 import dev.usher.gateway.core.model.ClusterName;
@@ -58,6 +61,7 @@ final class ControlPlaneBuilder {
     record Components(
             ClusterStateTracker clusterStates,
             DirectorHolds holds,
+            DirectorTotals directorTotals,
             ControlChannelLifecycle controlChannel,
             RosterWatcherRegistry rosterWatchers,
             ConfigurationReconciler reconciler,
@@ -114,6 +118,7 @@ final class ControlPlaneBuilder {
         reconciler.start(timers);
         discovery.awaitFirstLookups();
         dataPlane.setDiscovering(false);
+        var totals = startDirectorTotals(heartbeat, data);
         if (heartbeat != null) {
             heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
             context.onStop(heartbeat.useRecorder().traffic()::flushAtStop);
@@ -135,7 +140,33 @@ final class ControlPlaneBuilder {
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
         return new Components(
-                clusterStates, holds, channel, rosterWatchers, reconciler, discovery, jwtChecker, heartbeat, storeApi);
+                clusterStates,
+                holds,
+                totals,
+                channel,
+                rosterWatchers,
+                reconciler,
+                discovery,
+                jwtChecker,
+                heartbeat,
+                storeApi);
+    }
+
+    private DirectorTotals startDirectorTotals(
+            @Nullable SharedStoreHeartbeat heartbeat, DataPlaneBuilder.Components data) {
+        var reporter = new DirectorReporter(
+                holds,
+                new DirectorReporter.DataPlaneAccess(publisher::publish, context.snapshots(), data.health()::statusOf),
+                context.startupSockets().predecessor());
+        context.onStop(reporter::stop);
+        var self = heartbeat == null
+                ? GatewayInstance.of(context.configuration().gateway().name(), new SecureRandom())
+                : heartbeat.self();
+        var store = heartbeat != null && heartbeat.sharedStore() ? heartbeat.store() : null;
+        var totals = new DirectorTotals(self, store, holds, reporter, ticker);
+        context.onStop(totals.start(context.timers())::cancel);
+        clusterStates.setDrainObstacles(totals::drainObstacle);
+        return totals;
     }
 
     private EnrolledKeys enrolledKeys() {

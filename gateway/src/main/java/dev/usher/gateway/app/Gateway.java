@@ -13,6 +13,7 @@ import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.reconcile.StoreComponents;
+import dev.usher.gateway.control.report.DirectorReporter;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
@@ -239,6 +240,10 @@ final class Gateway {
 
     Map<String, String> discoveryAnswers() {
         return control.discovery().answers();
+    }
+
+    DirectorReporter directorReporter() {
+        return control.directorTotals().reporter();
     }
 
     Optional<String> takeoverProblem() {

@@ -40,7 +40,8 @@ final class GatewayProcessLifecycle {
                 gateway::setBeingReplaced,
                 replaced,
                 gateway::discoveryAnswers,
-                gateway::takeoverProblem);
+                gateway::takeoverProblem,
+                gateway.directorReporter()::answer);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(

@@ -218,7 +218,12 @@ record PackageRules(String root) {
                             "gateway.control.store")),
             Map.entry(
                     "gateway.control.report",
-                    List.of("gateway.core", "gateway.control.api.json", "gateway.control.store", "foundation.time")),
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.api.json",
+                            "gateway.control.cluster",
+                            "gateway.control.store",
+                            "foundation.time")),
             Map.entry(
                     "gateway.control.incident",
                     List.of(
@@ -256,7 +261,9 @@ record PackageRules(String root) {
                             "gateway.core",
                             "gateway.data",
                             "foundation")),
-            Map.entry("gateway.app.takeover", List.of("gateway.core", "gateway.data", "foundation")),
+            Map.entry(
+                    "gateway.app.takeover",
+                    List.of("gateway.control.report", "gateway.core", "gateway.data", "foundation")),
             Map.entry("gateway.app.client", List.of("gateway.core", "foundation")),
             Map.entry("foundation.address", List.of("foundation.time")),
             Map.entry("foundation.log", List.of("foundation.time")),

@@ -22,13 +22,6 @@ import picocli.CommandLine.Parameters;
 final class DrainCommand extends ApiCommand {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-    /// How long after its deadline a drain may still have requests in flight.
-    private static final Duration GRACE = Duration.ofSeconds(10);
-
-    private static final String OTHER_GATEWAYS = "Other gateways, if any, may still have traffic in flight:"
-            + " before stopping the Director, repeat this command at each with --context or --url.";
 
     @Mixin
     private DirectorArgument argument = new DirectorArgument();
@@ -44,7 +37,10 @@ final class DrainCommand extends ApiCommand {
             description = "Drains even when fewer than a majority of the cluster's Directors remain.")
     private boolean force;
 
-    @Option(names = "--wait", description = "Returns when this gateway has nothing in flight. " + OTHER_GATEWAYS)
+    @Option(
+            names = "--wait",
+            description = "Returns when nothing is in flight at any gateway of the store."
+                    + " A gateway that cannot report is named, and not waited for.")
     private boolean wait;
 
     @Override
@@ -54,44 +50,30 @@ final class DrainCommand extends ApiCommand {
         var path = "/directors/" + director;
         var body = new JsonObject().put("timeout", timeout.toMillis() + "ms").put("force", force);
         var response = client.post(path + "/drain", body);
-        if (!wait || isDrained(response)) {
-            return printLast(response);
+        if (!wait) {
+            return print(response, this::sentence);
         }
-        // A table shows every response; JSON and YAML only the last one.
-        if (format == Format.TABLE) {
+        // A table shows the first response too; JSON and YAML only the last one.
+        if (format == Format.TABLE && !new DrainProgress(response).isDrained()) {
             print(response, this::sentence);
         }
-        var ticker = context().ticker();
-        long start = ticker.nanos();
-        while (ticker.nanos() - start < timeout.plus(GRACE).toNanos()) {
-            context().sleeper().sleep(POLL_INTERVAL);
-            response = client.get(path);
-            if (isDrained(response)) {
-                return printLast(response);
-            }
-            if (!"draining".equals(response.getString("state"))) {
-                throw new IOException(escapeLine(
-                        director + " is " + response.getString("state") + ": somebody else ended the drain."));
-            }
-        }
-        throw new IOException(director + " still has requests or connections open, after its deadline.");
-    }
-
-    private int printLast(JsonObject response) throws IOException {
-        int code = print(response, this::sentence);
-        if (wait) {
-            note(OTHER_GATEWAYS);
+        var last = new DrainWait(this, director).await(response, timeout, _ -> {});
+        int code = print(last.response(), this::sentence);
+        if (!last.advice().isEmpty()) {
+            note(last.advice());
         }
         return code;
     }
 
     private String sentence(JsonObject response) {
         var director = argument.name;
-        var state = director + " is drained: nothing in flight at this gateway.";
-        if (!isDrained(response)) {
-            int inFlight = response.getInteger("in_flight");
-            state = director + " is " + response.getString("state") + ": " + inFlight
-                    + (inFlight == 1 ? " request or connection" : " requests or connections") + " open, cut at "
+        var progress = new DrainProgress(response);
+        var state = director + " is drained: nothing in flight at "
+                + (progress.advice().isEmpty() ? "any" : "this") + " gateway.";
+        if (!progress.isDrained()) {
+            state = director + " is " + (progress.isInForce() ? "draining" : response.getString("state")) + ": "
+                    + awaited(progress)
+                    + " cut at "
                     + TIME.format(Instant.parse(response.getString("deadline"))
                             .atZone(context().zone())) + ".";
         }
@@ -102,8 +84,14 @@ final class DrainCommand extends ApiCommand {
         return escapeLine(state + noteOf(response) + sidecar) + "\n";
     }
 
-    private static boolean isDrained(JsonObject response) {
-        return "drained".equals(response.getString("state"));
+    /// The total is no count of exchanges until every gateway has applied the drain.
+    private static String awaited(DrainProgress progress) {
+        var behind = progress.gatewaysWhere(gateway -> !gateway.getBoolean("applied"));
+        if (!behind.isEmpty()) {
+            return "not yet confirmed by " + behind + ". What stays open is";
+        }
+        int inFlight = progress.inFlight();
+        return inFlight + (inFlight == 1 ? " request or connection" : " requests or connections") + " open,";
     }
 
     private static String noteOf(JsonObject response) {

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.takeover;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.systemd.SystemdNotifier;
+import dev.usher.gateway.control.report.ReplacedProcess;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import io.vertx.core.json.JsonObject;
@@ -15,12 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The gateway process that this one replaces; [SocketHandover] is its side. *Thread-safe.*
-public final class Predecessor {
+public final class Predecessor implements ReplacedProcess {
 
     private static final Logger LOG = System.getLogger(Predecessor.class.getName());
 
@@ -30,10 +32,17 @@ public final class Predecessor {
     private final Map<String, String> discoveryAnswers;
     private final List<Integer> descriptors;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final boolean canReport;
+
+    /// Whether it has been replaced, and has answered every question.
+    private final AtomicBoolean awaitsQuestion = new AtomicBoolean();
+
+    private volatile @Nullable String report;
 
     private Predecessor(Path socket, CommandConnection connection, JsonObject offer, List<Integer> descriptors) {
         this.socket = socket;
         this.connection = connection;
+        this.canReport = offer.getBoolean("reports", false);
         this.pid = offer.getLong("pid");
         this.discoveryAnswers = offer.getJsonObject("discovered", new JsonObject()).stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -102,9 +111,32 @@ public final class Predecessor {
         return descriptors;
     }
 
-    /// Whether it may still have exchanges with Directors.
+    @Override
     public boolean isRunning() {
         return !ended.isDone();
+    }
+
+    @Override
+    public boolean canReport() {
+        return canReport;
+    }
+
+    @Override
+    public void askForReport(JsonObject drains) {
+        if (awaitsQuestion.getAndSet(false)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    connection.send(drains);
+                } catch (IOException _) {
+                    // It has ended, which the reading thread notices.
+                }
+            });
+        }
+    }
+
+    @Override
+    public @Nullable String report() {
+        return report;
     }
 
     /// Returns when it has ended.
@@ -132,13 +164,21 @@ public final class Predecessor {
             return;
         }
         LOG.log(Level.INFO, "took over from process {0}, which finishes what it has", Long.toString(pid));
+        // An older release closes the connection at any further message, which would look like its end.
+        awaitsQuestion.set(canReport);
         Thread.ofPlatform().daemon().name("predecessor").start(() -> readToEnd(onLost));
     }
 
     private void readToEnd(Consumer<LostMessages> onLost) {
         try (connection) {
             while (isRunning()) {
-                onLost.accept(LostMessages.of(connection.receive()));
+                var message = connection.receive();
+                if (message.getValue("report") instanceof JsonObject answer) {
+                    report = answer.encode();
+                    awaitsQuestion.set(true);
+                } else {
+                    onLost.accept(LostMessages.of(message));
+                }
             }
         } catch (IOException _) {
             // The connection closes when the process ends.

@@ -16,14 +16,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
 ///
 /// ```
-/// takeover {pid, systemd, receiver}  ->  {pid, sockets}
+/// takeover {pid, systemd, receiver}  ->  {pid, sockets, reports}
 /// socket, once for each              ->  {}, after its descriptor was sent to the receiver
 /// ready, once it accepts too         ->  {}: this process accepts nothing more, and finishes what it has
+/// {drains}, any number of times      ->  {report}: what it has in flight with the drained Directors
 ///                                     <-  {lost}, before it ends
 /// ```
 ///
@@ -45,6 +47,7 @@ public final class SocketHandover {
     private final CompletableFuture<Void> replaced;
     private final Supplier<Map<String, String>> discoveryAnswers;
     private final Supplier<Optional<String>> obstacle;
+    private final UnaryOperator<JsonObject> reporter;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -55,13 +58,16 @@ public final class SocketHandover {
     /// @param beingReplaced gets true when a takeover begins, and false when it has failed
     /// @param replaced is completed when the new process serves; then this one must stop
     /// @param obstacle why a new process would serve less than this one
+    /// @param reporter answers the new process's drains with a report
     public SocketHandover(
             ServerSockets sockets,
             SystemdNotifier systemd,
             Consumer<Boolean> beingReplaced,
             CompletableFuture<Void> replaced,
             Supplier<Map<String, String>> discoveryAnswers,
-            Supplier<Optional<String>> obstacle) {
+            Supplier<Optional<String>> obstacle,
+            UnaryOperator<JsonObject> reporter) {
+        this.reporter = reporter;
         this.obstacle = obstacle;
         this.discoveryAnswers = discoveryAnswers;
         this.sockets = sockets;
@@ -95,7 +101,10 @@ public final class SocketHandover {
         systemd.ready(pid);
         toSuccessor = connection;
         replaced.complete(null);
-        connection.receive();
+        // The end of either process ends this.
+        while (true) {
+            connection.send(JsonObject.of("report", reporter.apply(connection.receive())));
+        }
     }
 
     /// @return why the process `pid` may not take over; null if it has begun to
@@ -131,6 +140,7 @@ public final class SocketHandover {
         var discovered = new JsonObject();
         var offer = JsonObject.of(
                         "pid", ProcessHandle.current().pid(), "sockets", socketCount, "discovered", discovered)
+                .put("reports", true)
                 .put(
                         "addresses",
                         new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX))));

@@ -8,6 +8,7 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.incident.IncidentLog;
+import dev.usher.gateway.control.report.DirectorTotals;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.core.explain.ExchangeExplainer;
 import dev.usher.gateway.core.model.ClusterName;
@@ -38,6 +39,7 @@ public record AdminApiDependencies(
         GatewayInfo gatewayInfo,
         ClusterStateTracker clusterStates,
         DirectorHolds holds,
+        DirectorTotals directorTotals,
         SnapshotHolder snapshots,
         DataPlaneDirectorStatuses directorStatusProvider,
         AuthenticationDependencies authentication,

@@ -31,6 +31,7 @@ public final class ClusterStateTracker {
     private final LatestSidecarReports sidecars = new LatestSidecarReports();
     private final PoolStatuses pools = new PoolStatuses();
     private volatile ClusterStates state;
+    private volatile Function<DirectorName, String> drainObstacles = _ -> "";
 
     public ClusterStateTracker(List<ClusterSettings> clusters, Ticker ticker) {
         this.ticker = ticker;
@@ -109,6 +110,21 @@ public final class ClusterStateTracker {
     /// The deadline of a hold, if there is one.
     public Optional<DrainDeadline> deadline(DirectorName director, HoldReason reason) {
         return Optional.ofNullable(state.holds().get(new ClusterStates.Hold(director, reason)));
+    }
+
+    Map<DirectorName, DrainDeadline> operatorDrains() {
+        return state.holds().entrySet().stream()
+                .filter(hold -> hold.getKey().reason() == HoldReason.OPERATOR)
+                .collect(Collectors.toMap(hold -> hold.getKey().director(), Map.Entry::getValue));
+    }
+
+    public void setDrainObstacles(Function<DirectorName, String> obstacles) {
+        drainObstacles = obstacles;
+    }
+
+    /// A sentence on what a Director's drain waits for at other processes; empty for nothing.
+    public String drainObstacle(DirectorName director) {
+        return drainObstacles.apply(director);
     }
 
     /// The result of a command, without a change.

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Owns the operators' drains at this gateway; nothing else changes a hold for [HoldReason#OPERATOR].
@@ -136,6 +138,46 @@ public final class DirectorHolds implements SidecarDrainTargets {
         }
         states.notifyListeners();
         runTransactionIfWanted();
+    }
+
+    /// Takes the drains of the process that has taken over, if there is no store that has them.
+    public void followSuccessor(Map<DirectorName, Long> deadlinesEpochMillis) {
+        if (store != null || deadlinesEpochMillis.equals(deadlinesEpochMillis())) {
+            return;
+        }
+        var deadlines = new HashMap<DirectorName, DrainDeadline>();
+        deadlinesEpochMillis.forEach((director, until) ->
+                deadlines.put(director, DrainDeadline.at(until, ticker.epochMillis(), ticker.nanos())));
+        synchronized (this) {
+            stored = new StoredDrains(deadlines, Map.of(), Map.of(), 0, 0);
+            updateHolds();
+        }
+        states.notifyListeners();
+    }
+
+    /// The drains in force, also those of Directors that only other gateways have.
+    public synchronized Map<DirectorName, Long> deadlinesEpochMillis() {
+        var deadlines = deadlinesAfter(queue);
+        deadlines.putAll(states.operatorDrains());
+        var millis = new TreeMap<DirectorName, Long>();
+        deadlines.forEach((director, deadline) -> millis.put(director, deadline.untilEpochMillis()));
+        return millis;
+    }
+
+    /// Whether an operator drains the Director, and its exchanges still have time.
+    public boolean isBeforeDeadline(DirectorName director) {
+        return states.deadline(director, HoldReason.OPERATOR)
+                .filter(deadline -> ticker.nanos() - deadline.untilNanos() < 0)
+                .isPresent();
+    }
+
+    /// The Directors for which the store has so recent a drain or undrain.
+    public synchronized Set<DirectorName> commandedWithin(Duration time) {
+        long now = ticker.nanos();
+        return stored.commandNanos().entrySet().stream()
+                .filter(command -> now - command.getValue() < time.toNanos())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -94,6 +94,10 @@ public final class InventoryConditions {
                 (name, condition) -> FailedRequestsRule.apply(condition, traffic.history.cluster(name.value())));
         directors.replaceAll(
                 (name, condition) -> FailedRequestsRule.apply(condition, traffic.history.director(name.value())));
+        directors.replaceAll((name, condition) -> {
+            var obstacle = condition.state() == Condition.State.DRAINED ? tracker.drainObstacle(name) : "";
+            return obstacle.isEmpty() ? condition : Condition.State.DRAINING.active(obstacle);
+        });
         VerdictRule.apply(clusters, traffic.findings);
         this.duplicateSidecars = tracker.duplicateSidecars();
         inventory.directors().forEach(this::warnOfDuplicateSidecars);

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.report;
 
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
+import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.GatewayReportRows;
 import dev.usher.gateway.control.store.GatewayReportRows.Heartbeat;
 import dev.usher.gateway.core.status.TrafficSeries;
@@ -18,7 +19,7 @@ public record GatewayDirectory(LocalGateway local) {
     /// A silent gateway is listed for as long as its traffic is shown.
     public static final Duration LISTED_TIME = TrafficSeries.STEP.multipliedBy(TrafficSeries.STEPS);
 
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+    static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
     public enum State {
         RUNNING,
@@ -63,11 +64,15 @@ public record GatewayDirectory(LocalGateway local) {
 
     /// Leaves out a silent process whose name another one has used since.
     public List<Heartbeat> otherHeartbeats(GatewayReportRows rows) {
+        return otherHeartbeats(rows, local.instance());
+    }
+
+    static List<Heartbeat> otherHeartbeats(GatewayReportRows rows, GatewayInstance self) {
         var heartbeats = rows.heartbeats(LISTED_TIME);
-        var newest = new HashMap<>(Map.of(local.instance().name(), 0L));
+        var newest = new HashMap<>(Map.of(self.name(), 0L));
         heartbeats.forEach(each -> newest.merge(each.gateway().name(), each.ageMillis(), Math::min));
         return heartbeats.stream()
-                .filter(each -> !each.gateway().equals(local.instance()))
+                .filter(each -> !each.gateway().equals(self))
                 .filter(each -> isRunning(each)
                         || each.ageMillis()
                                 == newest.getOrDefault(each.gateway().name(), 0L))

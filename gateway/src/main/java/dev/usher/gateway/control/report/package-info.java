@@ -1,5 +1,6 @@
-/// What gateways tell each other through a shared store, for operators to see: verdicts, listeners, traffic, senders.
-/// The management API reads it, and no decision depends on it. Imports `core`, the store and the JSON encoder.
+/// What gateways tell each other through a shared store, for operators to see: verdicts, listeners, traffic, senders
+/// and drains. The management API reads it, and no traffic waits for it. Imports `core`, the store, the clusters' state
+/// and the JSON encoder.
 @NullMarked
 package dev.usher.gateway.control.report;
 

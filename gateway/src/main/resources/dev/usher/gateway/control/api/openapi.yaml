@@ -514,6 +514,7 @@ paths:
         - {$ref: "#/components/parameters/Attention"}
         - {$ref: "#/components/parameters/DirectorCluster"}
         - {$ref: "#/components/parameters/InstallationType"}
+        - {$ref: "#/components/parameters/DirectorGateways"}
         - {$ref: "#/components/parameters/Search"}
         - {$ref: "#/components/parameters/Enabled"}
         - {$ref: "#/components/parameters/Connection"}
@@ -571,6 +572,8 @@ paths:
       summary: One Director
       tags: [Directors]
       x-permissions: [DIRECTOR_READ]
+      parameters:
+        - {$ref: "#/components/parameters/DirectorGateways"}
       responses:
         "200":
           description: The Director
@@ -1908,6 +1911,7 @@ components:
     Ticks: {name: ticks, in: query, schema: {type: boolean, default: false}, description: "Also send the event tick, without an id, at once and every second"}
     User: {name: user, in: query, schema: {type: string}, description: "The whole e-mail address, in any case. A page may then have fewer entries than limit although more follow"}
     DirectorCluster: {name: cluster, in: query, schema: {type: string}, description: "Only the Directors of this cluster"}
+    DirectorGateways: {name: gateways, in: query, schema: {enum: [this, all], default: this}, description: "`all` adds the fields of DirectorTotal to Directors in clusters"}
     InstallationType: {name: installation_type, in: query, schema: {enum: [standalone, cluster]}, description: "Only those outside or inside clusters"}
     CandidateSort: {name: sort, in: query, schema: {enum: [name, selectable], default: name}, description: "With selectable, those come first, and Directors in a cluster last"}
     ClusterView: {name: view, in: query, schema: {enum: [full, summary], default: full}, description: "With summary, each item is a ClusterSummary"}
@@ -2272,6 +2276,7 @@ components:
     Director:
       allOf:
         - $ref: "#/components/schemas/Item"
+        - $ref: "#/components/schemas/DirectorTotal"
         - type: object
           required: [type, installation_type, cluster, configured, source]
           properties:
@@ -2332,17 +2337,59 @@ components:
         timeout: {type: string, default: 60s, description: Requests still in flight after this time are cut; at most 24h}
         force: {type: boolean, default: false}
     Drained:
+      allOf:
+        - $ref: "#/components/schemas/DirectorTotal"
+        - type: object
+          required: [director, cluster, state, in_flight]
+          properties:
+            director: {$ref: "#/components/schemas/Name"}
+            cluster: {$ref: "#/components/schemas/Name"}
+            state: {type: string}
+            in_flight: {type: integer}
+            deadline: {$ref: "#/components/schemas/Time"}
+            note: {type: string}
+            already_drained: {type: boolean, description: Whether an operator had drained the Director before this drain}
+            sidecar: {type: string}
+    DirectorTotal:
       type: object
-      required: [director, cluster, state, in_flight]
+      description: A Director at all gateways, whereas `state` and `in_flight` are those of the process that answers. Present with `gateways=all`, and when one drained Director is asked for.
       properties:
-        director: {$ref: "#/components/schemas/Name"}
-        cluster: {$ref: "#/components/schemas/Name"}
-        state: {type: string}
+        in_flight_total: {type: integer, description: "At all gateways that report, and at the processes that they replace. One that has not applied the drain yet counts as at least 1."}
+        unreported_gateways: {type: array, items: {type: string}, description: "Those that are not in the total: of an older release, dead, or cut from the store"}
+        shared_store: {type: boolean, description: Whether other gateways can use the store}
+        store_unavailable: {type: boolean, description: Whether the reports of other gateways could not be read}
+        gateways: {type: array, items: {$ref: "#/components/schemas/DirectorAtGateway"}, description: "Those that report, this one first"}
+    DirectorAtGateway:
+      type: object
+      required: [id, name, age_ms, applied, in_flight, director]
+      properties:
+        id: {type: string, description: Differs for each process}
+        name: {type: string}
+        age_ms: {type: integer, description: The age of its report}
+        applied: {type: boolean, description: "Whether it has the same operator's drain as this gateway, or none if this one has none"}
         in_flight: {type: integer}
-        deadline: {$ref: "#/components/schemas/Time"}
-        note: {type: string}
-        already_drained: {type: boolean, description: Whether an operator had drained the Director before this drain}
-        sidecar: {type: string}
+        director:
+          type: [object, "null"]
+          description: Counted since the start of the process. Other gateways report this for an hour after a drain or undrain in the cluster, if they have the Director.
+          required: [eligible, health, reason, requests, failures, faults, answers]
+          properties:
+            eligible: {type: boolean, description: "Whether it is neither drained, disabled nor withdrawn by its sidecar"}
+            health: {type: string, description: "healthy, slow, unhealthy, ejected or unknown"}
+            reason: {type: string}
+            requests: {type: integer}
+            failures: {type: integer}
+            faults: {type: integer, description: The failures that count against the Director}
+            answers:
+              type: object
+              description: For each service
+              additionalProperties:
+                type: object
+                required: [requests, unanswered, waiting, faults]
+                properties:
+                  requests: {type: integer}
+                  unanswered: {type: integer}
+                  waiting: {type: integer}
+                  faults: {type: integer}
     Candidate:
       type: object
       required: [name, type, connection, selectable, reasons]

@@ -8,6 +8,8 @@ import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.incident.IncidentLog;
+import dev.usher.gateway.control.report.DirectorReporter;
+import dev.usher.gateway.control.report.DirectorTotals;
 import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.Store;
@@ -45,6 +47,7 @@ public final class TestApiDependencies {
                 base.gatewayInfo(),
                 base.clusterStates(),
                 base.holds(),
+                base.directorTotals(),
                 base.snapshots(),
                 base.directorStatusProvider(),
                 base.authentication(),
@@ -90,10 +93,17 @@ public final class TestApiDependencies {
                 List::of,
                 null,
                 ticker));
+        var holds =
+                new DirectorHolds(clusterStates, storeDependencies == null ? null : storeDependencies.store(), ticker);
+        var dataPlane = new DirectorReporter.DataPlaneAccess(() -> {}, snapshots, _ -> {
+            throw new AssertionError("a single process makes no reports");
+        });
+        var reporter = new DirectorReporter(holds, dataPlane, null);
         return new AdminApiDependencies(
                 gatewayInfo,
                 clusterStates,
-                new DirectorHolds(clusterStates, storeDependencies == null ? null : storeDependencies.store(), ticker),
+                holds,
+                new DirectorTotals(GatewayInstance.parse(gatewayInfo.name()), null, holds, reporter, ticker),
                 snapshots,
                 directorStatusProvider,
                 authentication,

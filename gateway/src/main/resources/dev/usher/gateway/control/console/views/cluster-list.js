@@ -75,7 +75,7 @@ function directorMarks({ directors, discovery }) {
     disabled: 'disabled',
   };
   const marks = directors.map(
-    ({ state, condition }) => kinds[condition.state === 'updating' ? 'updating' : state] ?? 'down',
+    ({ state, condition }) => kinds[['updating', 'draining'].includes(condition.state) ? condition.state : state] ?? 'down',
   );
   const counts = [...Object.values(kinds), 'down']
     .filter((kind) => marks.includes(kind))

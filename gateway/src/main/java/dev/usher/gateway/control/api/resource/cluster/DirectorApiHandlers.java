@@ -11,6 +11,7 @@ import static dev.usher.gateway.core.model.Permission.DIRECTOR_READ;
 import static dev.usher.gateway.core.model.Permission.DIRECTOR_UPDATE;
 
 import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
 import dev.usher.gateway.control.api.operation.ApiListFilter;
 import dev.usher.gateway.control.api.operation.ApiOperation;
@@ -28,6 +29,7 @@ import dev.usher.gateway.control.cluster.DirectorInventory.InventoryDirector;
 import dev.usher.gateway.control.cluster.rules.ClusterRules;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates;
 import dev.usher.gateway.control.cluster.rules.NewClusterDirectorCandidates.Candidate;
+import dev.usher.gateway.control.report.DirectorTotal;
 import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -45,6 +47,7 @@ public record DirectorApiHandlers(
     private static final String DIRECTORS = "/directors";
     private static final String DIRECTOR = DIRECTORS + "/{name}";
     private static final String INSTALLATION_TYPE = "installation_type";
+    private static final String GATEWAYS = "gateways";
     private static final String SHOWN_ONCE =
             "The key is shown only now, is valid for one enrolment, and replaces the previous key.";
 
@@ -59,6 +62,10 @@ public record DirectorApiHandlers(
             List<Reason> reasons) {}
 
     private record Reason(RuleViolation.Code code, String detail) {}
+
+    private record WithTotal(
+            @Flattened DirectorResponse.WithCluster director,
+            @Flattened DirectorTotal total) {}
 
     private record KeyOwner(DirectorName director) {}
 
@@ -94,12 +101,12 @@ public record DirectorApiHandlers(
                                 request.author(), request.directorName(), request.expectedRevision(), request.dryRun()),
                 this::changed);
         return List.of(
-                get(DIRECTORS, mayRead, reader.readHandler(DirectorApiHandlers::list))
+                get(DIRECTORS, mayRead, reader.readHandler(this::list))
                         .withPages(ApiListFilter.SEARCH, ApiListFilter.STATUS, ApiListFilter.TYPE, ApiListFilter.SORT)
                         .withQuery(ConditionListQuery.STATE, ConditionListQuery.ATTENTION)
-                        .withQuery(ApiListFilter.CONNECTION, ApiListFilter.CLUSTER, INSTALLATION_TYPE),
+                        .withQuery(ApiListFilter.CONNECTION, ApiListFilter.CLUSTER, INSTALLATION_TYPE, GATEWAYS),
                 post(DIRECTORS, OperationAccessRule.of(DIRECTOR_CREATE), create).withDryRun(),
-                get(DIRECTOR, mayRead, reader.readHandler(DirectorApiHandlers::show)),
+                get(DIRECTOR, mayRead, reader.readHandler(this::show)).withQuery(GATEWAYS),
                 patch(DIRECTOR, mayUpdate, update).withIfMatch().withDryRun(),
                 delete(DIRECTOR, OperationAccessRule.of(DIRECTOR_DELETE), remove)
                         .withIfMatch()
@@ -112,7 +119,7 @@ public record DirectorApiHandlers(
                         .withPages(ApiListFilter.TYPE, ApiListFilter.SEARCH, ApiListFilter.SORT));
     }
 
-    private static JsonResponse list(ApiRequest request, InventoryView view) {
+    private JsonResponse list(ApiRequest request, InventoryView view) {
         var filter = ApiListFilter.of(request);
         var type = ApiListFilter.type(request);
         var clusterName = request.query(ApiListFilter.CLUSTER);
@@ -120,7 +127,7 @@ public record DirectorApiHandlers(
         var query = new ConditionListQuery<InventoryDirector>(
                 director -> director.name().value(),
                 director -> view.conditions().of(director.name()),
-                director -> DirectorResponse.withCluster(director, view));
+                responses(view, asksForAllGateways(request)));
         return query.page(request, view.inventory().directors(), director -> {
             var cluster = director.cluster();
             return filter.matches(director.name().value(), director.enabled(), director.connected())
@@ -131,11 +138,31 @@ public record DirectorApiHandlers(
         });
     }
 
-    private static JsonResponse show(ApiRequest request, InventoryView view) {
+    private JsonResponse show(ApiRequest request, InventoryView view) {
         var director = view.director(request);
         var row = director.row();
-        var response = JsonResponse.ok(DirectorResponse.withCluster(director, view));
+        var current = director.view();
+        boolean withTotal = asksForAllGateways(request) || (current != null && current.drain() != null);
+        var response = JsonResponse.ok(responses(view, withTotal).apply(director));
         return row == null ? response : response.withRevision(row.revision());
+    }
+
+    private static boolean asksForAllGateways(ApiRequest request) {
+        return request.isChosen(GATEWAYS, "all", "this");
+    }
+
+    private Function<InventoryDirector, Record> responses(InventoryView view, boolean withTotals) {
+        var totals = dependencies.directorTotals();
+        if (withTotals) {
+            totals.refresh();
+        }
+        return director -> {
+            var response = DirectorResponse.withCluster(director, view);
+            var current = director.view();
+            return withTotals && current != null
+                    ? new WithTotal(response, totals.of(current, view.statuses().status(director.name())))
+                    : response;
+        };
     }
 
     private static JsonResponse candidates(ApiRequest request, InventoryView view) {

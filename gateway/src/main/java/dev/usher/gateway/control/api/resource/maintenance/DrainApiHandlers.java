@@ -127,6 +127,9 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
         var user = request.user();
         var action = end == null ? "undrain" : "drain";
         LOG.log(Level.INFO, "{0} of {1} by {2} ({3})", action, director, user.name(), user.email());
+        if (end != null && outcome.saving() != DirectorHolds.Saving.PENDING) {
+            dependencies.directorTotals().refresh();
+        }
         var response = end == null
                 ? state(director)
                 : state(director)
@@ -173,7 +176,11 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
                 .findFirst()
                 .orElseThrow();
         var statuses = directorStatuses();
-        return JsonResponse.ok(new DrainState(director, view.cluster(), statuses.state(view), statuses.inFlight(view)));
+        var response = JsonResponse.ok(
+                new DrainState(director, view.cluster(), statuses.state(view), statuses.inFlight(view)));
+        return view.drain() == null
+                ? response
+                : response.with(dependencies.directorTotals().of(view, statuses.status(director)));
     }
 
     private static ProblemException majorityProblem(DrainResult.TooFewRemaining tooFew) {

@@ -1,0 +1,45 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/// Waits until a drained Director has nothing in flight at the gateways that report.
+record DrainWait(ApiCommand command, String director) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /// How long after its deadline a drain may still have requests in flight. It outlasts the 10 s for which a gateway
+    /// that has just died is awaited.
+    private static final Duration GRACE = Duration.ofSeconds(12);
+
+    /// @param timeout that of the drain
+    /// @param onPoll gets each further response that does not end the wait
+    /// @throws IOException if somebody ends the drain, or if exchanges outlast its deadline
+    DrainProgress await(JsonObject drainResponse, Duration timeout, Consumer<DrainProgress> onPoll)
+            throws IOException, InterruptedException {
+        var ticker = command.context().ticker();
+        long start = ticker.nanos();
+        var progress = new DrainProgress(drainResponse);
+        while (!progress.isDrained()) {
+            if (ticker.nanos() - start >= timeout.plus(GRACE).toNanos()) {
+                var busy = progress.gatewaysWhere(gateway -> gateway.getInteger("in_flight") > 0);
+                throw new IOException(escapeLine(director + " still has requests or connections open"
+                        + (busy.isEmpty() ? "" : " at " + busy) + ", after its deadline."));
+            }
+            command.context().sleeper().sleep(POLL_INTERVAL);
+            progress = new DrainProgress(command.apiClient().get("/directors/" + director));
+            if (!progress.isInForce()) {
+                throw new IOException(escapeLine(director + " is "
+                        + progress.response().getString("state") + ": somebody else ended the drain."));
+            }
+            if (!progress.isDrained()) {
+                onPoll.accept(progress);
+            }
+        }
+        return progress;
+    }
+}
