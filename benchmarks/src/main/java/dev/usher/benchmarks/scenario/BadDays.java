@@ -20,6 +20,7 @@ public final class BadDays {
 
     private static final Duration LOAD_BEFORE = Duration.ofSeconds(2);
     private static final Duration LOAD_AFTER = Duration.ofSeconds(3);
+    private static final Duration HAPROXY_CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final int ENDING_DIRECTOR = 1;
 
     private final NamedDirectors directors;
@@ -136,6 +137,9 @@ public final class BadDays {
         if (day.endsOneDirector()) {
             directors.start(ENDING_DIRECTOR);
             setTrouble(Trouble.NONE, NamedDirectors.COUNT);
+            // HAProxy checks for syslog separately, and would otherwise give this Director no Device of the next day.
+            haproxy.requireAllDirectors();
+            Thread.sleep(HAPROXY_CHECK_INTERVAL);
         }
         return sent.stream().map(Sent::untilNow).toList();
     }
