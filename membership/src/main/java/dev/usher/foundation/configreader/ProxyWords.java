@@ -24,6 +24,12 @@ public final class ProxyWords {
             return ours.substring(path().lastIndexOf('.') + 1);
         }
 
+        /// @param keyPath that of a section, in a file or in a part of one
+        boolean isIn(String keyPath) {
+            var general = keyPath.replaceAll("\\[\\d+]", "[]").replaceFirst("services\\.[^.]+", "services.NAME");
+            return !keyPath.isEmpty() && ("." + section()).endsWith("." + general);
+        }
+
         String section() {
             return path().substring(0, Math.max(0, path().lastIndexOf('.')));
         }
@@ -180,7 +186,13 @@ public final class ProxyWords {
             return "; " + remark;
         }
         var timeouts = section.endsWith("timeouts") ? find(KEYS, "timeout_" + word) : List.<Row>of();
-        var rows = timeouts.isEmpty() ? find(KEYS, word) : timeouts;
+        var meanings = timeouts.isEmpty() ? find(KEYS, word) : timeouts;
+        // A section's keys can depend on its protocol. Usher's own word in another spelling needs no translation.
+        var rows = meanings.stream()
+                .filter(row -> !row.isIn(section)
+                        || (known.contains(lastKey(row.path()))
+                                && !row.withoutSections().equals(word)))
+                .toList();
         // The nearest meanings count: a key of this very section, one below it, or any.
         var sameName =
                 rows.stream().filter(row -> known.contains(lastKey(row.path()))).toList();

@@ -65,6 +65,20 @@ class ProxyWordsTest {
         assertAnswer("listeners: [{name: a, " + keys + "}]", answer);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            listeners: [{name: a, protocol: udp, timeouts: {connect: 5s}}]
+            listeners: [{name: a, protocol: udp, timeouts: {connect_timeout: 5s}}]
+            listeners: [{name: a, protocol: udp, timeouts: {server: 5s}}]
+            listeners: [{name: a, protocol: http, rcvbuf: 1MiB}]
+            clusters: [{name: a, balancing: {slow-start: 5s}}]
+            """)
+    void noAnswerNamesTheRefusedKeyOrOneThatItsSectionLacks(String file) {
+        assertThatThrownBy(() -> GatewayConfiguration.parse("gateway.yaml", file, Path.of(""), _ -> null))
+                .hasMessageContaining("unknown key (")
+                .hasMessageNotContaining("Usher's word");
+    }
+
     @Test
     void eachAnswerIsAKeyOfTheFile() {
         assertThat(ProxyWords.paths())
