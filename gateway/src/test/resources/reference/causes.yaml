@@ -52,7 +52,7 @@ never with:
   no_route: UDP
   plain_http_on_tls: gRPC, WebSocket, TCP, UDP
   rate_limited: WebSocket
-  rebalanced: TCP, UDP
+  rebalanced: UDP
   relp_on_syslog: HTTP, gRPC, WebSocket, UDP
   slow_client: WebSocket, TCP, UDP
   source_limit: WebSocket
@@ -105,7 +105,7 @@ meanings:
   overloaded: A limit of the gateway or of the Directors is reached. The gateway sheds load, is short of buffer memory or has a full queue, or every Director has as many exchanges as `circuit_breaker.max_in_flight` allows.
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
   rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is not relayed.
-  rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load.
+  rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load, or leaves an isolated gateway.
   route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.
   slow_client: The client sent its request body more slowly than `timeouts.body` and `limits.min_body_rate` allow, or left the response unread for longer than `timeouts.read`.

@@ -172,6 +172,13 @@ final class AdminBuilder {
                 () -> DirectorReach.of(context.snapshots().current(), data.health()::statusOf),
                 () -> others.stream().allMatch(check -> check.condition().getAsBoolean()));
         context.onStop(task::cancel);
+        var delay = context.configuration().gateway().notReadyPeriod();
+        var updates = context.timers()
+                .every(
+                        IsolationCheck.INTERVAL,
+                        () -> data.dataPlane()
+                                .updateIsolation(!isolation.problem().isEmpty(), delay));
+        context.onStop(updates::cancel);
         return isolation;
     }
 

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /// *Thread-safe:* checks are synchronized, and readers use one volatile field.
 public final class IsolationCheck {
     private static final System.Logger LOG = System.getLogger(IsolationCheck.class.getName());
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /// Gateways notice the start and the end of a common outage at different times.
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);

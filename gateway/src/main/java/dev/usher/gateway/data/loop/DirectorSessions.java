@@ -1,21 +1,74 @@
 package dev.usher.gateway.data.loop;
 
+import dev.usher.gateway.core.status.ExclusionReason;
+import dev.usher.gateway.data.director.DirectorChoice;
 import dev.usher.gateway.data.loop.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.loop.UpstreamPools.EndpointPools;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The ports of Directors at which one client connection has connections of its own. After Negotiate, NTLM and their
 /// like, a Director takes every request on a connection for one of the client that has authenticated it.
+/// The client learns only from the end of its own connection that it must authenticate again.
 ///
 /// *Confined to one event loop.*
 public final class DirectorSessions {
+    private static final Set<ExclusionReason> OUT_OF_ROTATION = EnumSet.of(
+            ExclusionReason.DISABLED,
+            ExclusionReason.DRAINING,
+            ExclusionReason.WITHDRAWN,
+            ExclusionReason.UNHEALTHY,
+            ExclusionReason.EJECTED);
+
     /// No more than the current Directors have.
     private List<EndpointPools> ports = List.of();
 
+    private final Runnable closeIdleClient;
+    private @Nullable EndpointPools lastUsed;
+    private boolean ending;
     private boolean closed;
+
+    public DirectorSessions(Runnable closeIdleClient) {
+        this.closeIdleClient = closeIdleClient;
+    }
+
+    /// Whether the client's connection ends with the current response. A `challenge` of a live session keeps it.
+    public boolean closesClient(boolean challenge) {
+        return ending && !(challenge && lastUsed != null && lastUsed.hasReserved(this));
+    }
+
+    void endAfterNextResponse() {
+        ending = true;
+    }
+
+    void onSessionEnd() {
+        ending = true;
+        if (!closed) {
+            closeIdleClient.run();
+        }
+    }
+
+    /// The Director for the first attempt of a request. One that has left the rotation still gets the last request of
+    /// an open session, which any other would refuse.
+    int directorFor(ServicePools service, DirectorChoice choice) {
+        long owners = directorsOf(service);
+        if (Long.bitCount(owners) != 1) {
+            return choice.picked();
+        }
+        int owner = Long.numberOfTrailingZeros(owners);
+        if (!OUT_OF_ROTATION.contains(choice.reason(owner))
+                || !service.poolsOf(owner).hasOpenSession(this)) {
+            return choice.picked();
+        }
+        endAfterNextResponse();
+        choice.setPicked(owner, -1);
+        return owner;
+    }
 
     /// The Directors of `service` at which the client has a session, as a bit set of their indexes.
     long directorsOf(ServicePools service) {
@@ -47,6 +100,7 @@ public final class DirectorSessions {
             ports = Stream.concat(ports.stream().filter(each -> each.hasReserved(this)), Stream.of(port))
                     .toList();
         }
+        lastUsed = port;
         var pool = port.reserve(this, http2);
         if (closed) {
             port.closeReserved(this);

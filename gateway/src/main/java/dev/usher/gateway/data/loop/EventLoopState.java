@@ -172,6 +172,13 @@ public final class EventLoopState {
         unreadMessages.recallUnlessHealthy();
     }
 
+    /// Asks the connected senders to connect again, so that they reach another gateway.
+    public void sendSendersAway() {
+        http.clients.askToReconnect();
+        closeWebSockets(_ -> true, RejectionCause.REBALANCED);
+        forEachTcpRelay((_, relay) -> relay.sendAway());
+    }
+
     /// Closes the HTTP connections of a listener that is gone, as soon as nothing is lost by that.
     public void closeHttpConnections(ListenerContext listener) {
         http.clients.closeIdle(connection -> connection.belongsTo(listener), RejectionCause.LISTENER_CHANGED);
@@ -233,6 +240,7 @@ public final class EventLoopState {
     ///
     /// @return how many were cut
     public int cut(DirectorRuntimeState director, RejectionCause cause) {
+        pools.closeSessions(director);
         int count = http.clients.cutAt(director, exchange -> !drains.spares(exchange.slot(), cause), cause);
         pools.closeIdle(director);
         return count + sumOverDevices(traffic -> traffic.cut(director, cause));

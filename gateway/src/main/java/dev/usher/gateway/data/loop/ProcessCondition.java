@@ -28,6 +28,7 @@ public final class ProcessCondition {
     public final BufferMemoryMonitor memory;
     public final OverloadGuard overload;
     public final TokenByteLimiter tokenBytes;
+    public final IsolationSchedule isolation = new IsolationSchedule();
     public final HostHint hostHint = new HostHint();
     public final ArrivalStamps arrivalStamps = new ArrivalStamps(new SecureRandom());
     public final ExportLanes exportLanes = new ExportLanes();

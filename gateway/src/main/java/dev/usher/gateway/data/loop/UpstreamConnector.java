@@ -149,7 +149,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         exchange.compareAnswerBy(service.endpoints().peers, owner == null ? query.bindingKey() : 0);
         var choice = service.picker().choose(query);
         exchange.summary().setChoice(choice);
-        return choice.picked();
+        return sessions == null || owner != null || tried.any()
+                ? choice.picked()
+                : sessions.directorFor(service, choice);
     }
 
     /// The requests that discover an outage go to the fallback before its switch is active.

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -59,18 +60,18 @@ public final class UpstreamPools {
         private ProtocolPools shared;
 
         /// At most one for each client connection.
-        private final Map<DirectorSessions, ProtocolPools> reserved = new HashMap<>();
+        private final Map<DirectorSessions, ReservedPools> reserved = new HashMap<>();
 
         private EndpointPools(UpstreamEndpoint endpoint, EndpointHealth health) {
             this.health = health;
             this.endpoint = endpoint;
-            this.shared = createPools(false);
+            this.shared = createPools(null);
         }
 
-        private ProtocolPools createPools(boolean forOneClient) {
+        private ProtocolPools createPools(@Nullable Runnable onSessionEnd) {
             var counts = health.httpConnections;
-            var http1Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP1_IDLE, counts, forOneClient);
-            var http2Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP2_IDLE, counts, forOneClient);
+            var http1Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP1_IDLE, counts, onSessionEnd);
+            var http2Limits = new UpstreamConnectionPool.Limits(connectionsMax, HTTP2_IDLE, counts, onSessionEnd);
             return new ProtocolPools(
                     http.newHttp1Pool(endpoint, http1Limits),
                     http.newHttp2Pool(endpoint, http2Limits, health.hasSpokenHttp2),
@@ -81,7 +82,7 @@ public final class UpstreamPools {
         private void followAddress() {
             if (endpoint.markOutdatedConnections()) {
                 close();
-                shared = createPools(false);
+                shared = createPools(null);
             }
         }
 
@@ -91,7 +92,35 @@ public final class UpstreamPools {
 
         /// Finds or creates the pool that serves only `client`.
         UpstreamConnectionPool reserve(DirectorSessions client, boolean usesHttp2) {
-            return reserved.computeIfAbsent(client, _ -> createPools(true)).pool(usesHttp2, false);
+            return reserved.computeIfAbsent(client, _ -> createSession(client)).use(usesHttp2);
+        }
+
+        private ReservedPools createSession(DirectorSessions client) {
+            var own = createPools(() -> {
+                client.onSessionEnd();
+                closeReserved(client);
+            });
+            return new ReservedPools(own, client, health);
+        }
+
+        boolean hasOpenSession(DirectorSessions client) {
+            var own = reserved.get(client);
+            return own != null && own.pools.connections() > 0;
+        }
+
+        private void closeSessions(Predicate<ReservedPools> filter) {
+            if (!reserved.isEmpty()) {
+                reserved.entrySet().stream()
+                        .filter(entry -> filter.test(entry.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList()
+                        .forEach(this::closeReserved);
+            }
+        }
+
+        private void checkPauses() {
+            long nowNanos = http.loop.ticker.nanos();
+            closeSessions(own -> own.checkPause(nowNanos));
         }
 
         boolean hasReserved(DirectorSessions client) {
@@ -101,19 +130,19 @@ public final class UpstreamPools {
         void closeReserved(DirectorSessions client) {
             var own = reserved.remove(client);
             if (own != null) {
-                own.forEach(UpstreamConnectionPool::closeWhenReleased);
+                own.close();
             }
         }
 
         private void close() {
-            forEach(UpstreamConnectionPool::closeWhenReleased);
-            reserved.clear();
+            shared.forEach(UpstreamConnectionPool::closeWhenReleased);
+            closeSessions(_ -> true);
         }
 
         private int connections() {
             int count = shared.connections();
             for (var own : reserved.values()) {
-                count += own.connections();
+                count += own.pools.connections();
             }
             return count;
         }
@@ -122,12 +151,12 @@ public final class UpstreamPools {
             shared.forEach(action);
             if (!reserved.isEmpty()) {
                 // An action may fail a waiting request, whose next attempt changes the map.
-                List.copyOf(reserved.values()).forEach(own -> own.forEach(action));
+                List.copyOf(reserved.values()).forEach(own -> own.pools.forEach(action));
             }
         }
     }
 
-    private record ProtocolPools(
+    record ProtocolPools(
             UpstreamConnectionPool http1, UpstreamConnectionPool http2, UpstreamConnectionPool unusualHttp2) {
         UpstreamConnectionPool pool(boolean usesHttp2, boolean unusualRequest) {
             if (!usesHttp2) {
@@ -208,7 +237,18 @@ public final class UpstreamPools {
     public void closeIdle(DirectorRuntimeState director) {
         pools.forEach((key, pool) -> {
             if (key.director.equals(director)) {
-                pool.forEach(UpstreamConnectionPool::closeIdle);
+                pool.shared.forEach(UpstreamConnectionPool::closeIdle);
+                pool.reserved.values().forEach(ReservedPools::leave);
+                pool.checkPauses();
+            }
+        });
+    }
+
+    /// Ends the sessions at `director` without waiting for a pause.
+    public void closeSessions(DirectorRuntimeState director) {
+        pools.forEach((key, pool) -> {
+            if (key.director.equals(director)) {
+                pool.closeSessions(_ -> true);
             }
         });
     }
@@ -228,6 +268,7 @@ public final class UpstreamPools {
     /// Closes connections that have been idle for too long, or lead to an earlier address of their Director.
     public void closeExpired() {
         pools.values().forEach(EndpointPools::followAddress);
+        pools.values().forEach(EndpointPools::checkPauses);
         pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));
     }
 }

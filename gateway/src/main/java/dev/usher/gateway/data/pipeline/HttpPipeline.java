@@ -13,6 +13,7 @@ import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.UpstreamConnector;
 import dev.usher.gateway.data.observability.RequestTracer;
+import dev.usher.gateway.data.relay.http.exchange.ClientConnection;
 import dev.usher.gateway.data.relay.http.exchange.ClientReads;
 import dev.usher.gateway.data.relay.http.exchange.HttpExchange;
 import dev.usher.gateway.data.relay.http.exchange.RequestDispatcher;
@@ -65,7 +66,7 @@ public final class HttpPipeline {
                     settings.timeouts(),
                     shared.options().tracer(),
                     exchange -> copy(listener, state, exchange),
-                    new DirectorSessions());
+                    new DirectorSessions(() -> state.tasks.execute(() -> askToReconnect(channel))));
             // 6. However it ends, it is counted and written to the access log.
             var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
             // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
@@ -73,6 +74,12 @@ public final class HttpPipeline {
                     new RequestStages(new ListenerHttpConnection(connection, state), authoriser, dispatcher, recorder);
             channel.pipeline().addLast(state.http.newClientHandler(stages, settings, connection.client()));
         }));
+    }
+
+    private static void askToReconnect(Channel channel) {
+        if (channel.isActive() && channel.pipeline().last() instanceof ClientConnection client) {
+            client.askToReconnect();
+        }
     }
 
     private void copy(ListenerContext listener, EventLoopState state, HttpExchange exchange) {
@@ -155,6 +162,11 @@ public final class HttpPipeline {
             new UpstreamConnector(state.clusters, state.splits, timeouts, exchange)
                     .within(sessions)
                     .tryNextDirector();
+        }
+
+        @Override
+        public boolean endsSession(boolean challenge) {
+            return sessions.closesClient(challenge);
         }
 
         @Override

@@ -70,7 +70,7 @@ final class ListenerHttpConnection implements AcceptedConnection {
 
     @Override
     public boolean closesAfterResponse() {
-        return state.condition.closes(this) || isOutdated();
+        return state.condition.closes(this) || state.condition.isolation.closesAfterResponses() || isOutdated();
     }
 
     @Override

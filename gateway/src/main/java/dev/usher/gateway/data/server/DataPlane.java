@@ -277,6 +277,13 @@ public final class DataPlane {
         condition.beginShutdown(spread);
     }
 
+    /// To be called every second. An isolated gateway sends its senders away after `delay`, and keeps listening.
+    public void updateIsolation(boolean isolated, Duration delay) {
+        if (condition.isolation.update(isolated, delay, shared.ticker().nanos())) {
+            loops.execute(EventLoopState::sendSendersAway);
+        }
+    }
+
     /// Tells the relays that [#cutAll] follows after `time`.
     public void announceCut(Duration time) {
         condition.setStopDeadline(shared.ticker().nanos() + time.toNanos());

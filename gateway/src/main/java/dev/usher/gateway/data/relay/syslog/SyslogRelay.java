@@ -50,6 +50,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     private final SyslogFramer framer;
     private final SyslogIntake intake;
     private final SyslogBacklogs backlogs;
+    private final SyslogSummary summary = new SyslogSummary();
 
     /// The times below are by this clock.
     private final TimeoutClock clock;
@@ -62,12 +63,9 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     /// When the input was closed, or a Director has confirmed since.
     private long lastProgressNanos;
 
-    private int retries;
     private boolean deviceEnded;
+    private boolean sentAway;
     private Life life = Life.RUNNING;
-    private @Nullable RejectionCause cause;
-    private @Nullable String detail;
-    private @Nullable DirectorRuntimeState lastDirector;
 
     private enum Life {
         RUNNING,
@@ -159,7 +157,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
 
     private void onFramed() {
         if (paced.isMalformed()) {
-            setCause(framer.opening().cause(), framer.opening().problem());
+            summary.setCause(framer.opening().cause(), framer.opening().problem());
             closeInput(false);
         } else if (deviceEnded && paced.isEmpty()) {
             closeInput(true);
@@ -188,7 +186,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public void onBroken(Throwable error) {
         if (!NetworkErrorDetector.causedByPeer(error)) {
-            setCause(callbacks.onInternalError(error), null);
+            summary.setCause(callbacks.onInternalError(error), null);
         }
         closeInput(false);
     }
@@ -218,7 +216,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         try {
             paced.end(this::onDataAfterClose, () -> framer.end(orderly || deviceEnded));
         } catch (OutOfMemoryError error) {
-            setCause(callbacks.onInternalError(error), null);
+            summary.setCause(callbacks.onInternalError(error), null);
         }
         countReceived(0, callbacks.nowNanos());
     }
@@ -226,7 +224,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     /// Half-closes the Device's connection. Most senders notice that, and connect again before their next message.
     private void askDeviceToClose(RejectionCause reason, @Nullable String explanation) {
         if (input == Input.OPEN) {
-            setCause(reason, explanation);
+            summary.setCause(reason, explanation);
             input = Input.CLOSING;
             paced.lift();
             lastReadNanos = clock.at(callbacks.nowNanos());
@@ -300,17 +298,14 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public void onDirectorChosen(DirectorRuntimeState director) {
         if (!settings.spread()) {
-            lastDirector = director;
+            summary.lastDirector = director;
             callbacks.onRouted(director);
         }
     }
 
     @Override
     public void onDirectorFailed(DirectorRuntimeState director, String reason) {
-        retries++;
-        if (cause == null) {
-            detail = "last failure, of " + director.name() + ": " + reason;
-        }
+        summary.onDirectorFailed(director, reason);
     }
 
     @Override
@@ -371,8 +366,8 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
             }
             case CLOSING -> checkHalfClose(nowNanos, silentNanos);
             case CLOSED -> {
-                boolean overdue =
-                        nowNanos - lastProgressNanos >= settings.queueTimeout().toNanos();
+                var limit = settings.queueTimeout().plus(sentAway && spool == null ? idleTimeout : Duration.ZERO);
+                boolean overdue = nowNanos - lastProgressNanos >= limit.toNanos();
                 if (overdue && !backlogs.isSpoolFull() && !backlogs.isIdle()) {
                     abort(undeliverable ? callbacks.directors().noDirectorCause() : RejectionCause.DIRECTOR_TIMEOUT);
                 }
@@ -385,7 +380,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         boolean inTime = !halfClose.isOver(isClosing() ? lastMessageNanos : nowNanos);
         boolean awaited = inTime && framer.awaitsRest() && !callbacks.isCutWithin(HalfClose.DELIVERY_TIME);
         if (!awaited && halfClose.isOver(nowNanos)) {
-            detail = "the Device was still sending when its connection was reset; what was not read is lost";
+            summary.detail = "the Device was still sending when its connection was reset; what was not read is lost";
             closeInput(false);
         } else if (!awaited && HalfClose.isSilence(silentNanos)) {
             closeInput(false);
@@ -424,7 +419,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public void refuse(RejectionCause reason) {
         if (input != Input.CLOSED) {
-            setCause(reason, null);
+            summary.setCause(reason, null);
             closeInput(false);
         }
     }
@@ -433,6 +428,18 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     public void finish(RejectionCause reason) {
         life = life == Life.RUNNING ? Life.LISTENER_ENDING : life;
         askDeviceToClose(reason, null);
+    }
+
+    /// Its messages wait as long as on an open connection. A reset loses what is unread, so a Device that ignores the
+    /// half-close stays if it has a spool or is paused.
+    @Override
+    public void sendAway() {
+        callbacks.wake();
+        sentAway |= input == Input.OPEN;
+        device.endTcpOutput();
+        if (spool == null && !device.isPaused()) {
+            askDeviceToClose(RejectionCause.REBALANCED, "the gateway is isolated");
+        }
     }
 
     @Override
@@ -445,8 +452,7 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         if (input != Input.CLOSED) {
             stopReading(false);
         }
-        cause = reason;
-        detail = "messages that no Director had confirmed were " + (spool == null ? "given up" : "left to the spool");
+        summary.onAborted(reason, spool != null);
         end();
     }
 
@@ -470,19 +476,12 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
         }
     }
 
-    private void setCause(RejectionCause newCause, @Nullable String newDetail) {
-        if (cause == null) {
-            cause = newCause;
-            detail = newDetail;
-        }
-    }
-
     private void end() {
         if (life != Life.ENDED) {
             life = Life.ENDED;
             backlogs.abort();
             paced.place.leave();
-            callbacks.onEnded(cause, detail, lastDirector, retries);
+            summary.report(callbacks);
         }
     }
 

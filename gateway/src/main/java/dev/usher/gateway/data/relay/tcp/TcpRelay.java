@@ -45,6 +45,9 @@ public interface TcpRelay extends TcpPeer.Listener {
         }
     }
 
+    /// Asks the Device to connect again, as the gateway is isolated. A relay that ends with its Director need not.
+    default void sendAway() {}
+
     /// Ends at once.
     void abort(RejectionCause cause);
 

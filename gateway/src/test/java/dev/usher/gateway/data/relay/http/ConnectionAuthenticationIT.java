@@ -3,13 +3,18 @@ package dev.usher.gateway.data.relay.http;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
-import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
+import dev.usher.gateway.testkit.ReceivedResponse;
 import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.StubDirectorConnection;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,22 +69,103 @@ class ConnectionAuthenticationIT {
         }
     }
 
-    @Test
-    void aDrainEndsASessionAndTheNextOneStays() throws IOException {
-        try (var gateway = options(director("a"), director("b")).start();
-                var client = RawClient.connect(gateway.port())) {
-            authenticate(client, "NTLM old");
-            var drained = directors.get(directors.getFirst().received().isEmpty() ? 1 : 0);
+    @ParameterizedTest
+    @ValueSource(strings = {"drained", "down", "closed"})
+    void theEndOfAnIdleSessionEndsItsClientsConnection(String event) throws IOException {
+        var director = director("a");
+        try (var gateway = options(director).start();
+                var client = RawClient.connect(gateway.port());
+                var http2 = RawHttp2Connection.connect(gateway.port())) {
+            authenticate(client, "NTLM x");
+            http2.request(1, "POST", "/", true, "authorization: Negotiate x").response(1);
 
-            gateway.drain(drained.name(), Duration.ofMinutes(1));
-            await("the session ends", () -> openConnections() == 0);
-            assertThat(client.post("/", "event").body()).isEqualTo(NOBODY);
-            authenticate(client, "NTLM new");
-            gateway.setEligibility(drained, Director.Eligibility.ELIGIBLE, 0);
-
-            for (int i = 0; i < 4; i++) {
-                assertThat(client.post("/", "event").body()).isEqualTo("NTLM new");
+            switch (event) {
+                case "drained" -> gateway.drain("a", Duration.ofMinutes(1));
+                case "down" -> gateway.markDown(director, RejectionCause.DIRECTOR_TIMEOUT);
+                default -> director.connections().forEach(StubDirectorConnection::reset);
             }
+
+            assertThat(client.readToEnd()).isEmpty();
+            assertThat(http2.awaitFrame(Http2FrameTypes.GO_AWAY).errorCode()).isZero();
+            await("the sessions end", () -> openConnections() == 0);
+        }
+    }
+
+    @Test
+    void aDrainWaitsForTheHandshakeOfABusyClientAndTellsItWithTheLastAnswer() throws IOException {
+        var director = challengingAtTheHead();
+        try (var gateway = options(director).ticker(new FakeTicker()).start();
+                var client = RawClient.connect(gateway.port())) {
+            authenticate(client, "NTLM hello");
+
+            gateway.drain("a", Duration.ofMinutes(1));
+
+            assertThat(gateway.directorState(director).inFlight()).isPositive();
+            assertThat(authenticate(client, "NTLM hello").field("connection")).isEmpty();
+            var last = authenticate(client, "NTLM right");
+            assertThat(last.status()).isEqualTo(200);
+            assertThat(last.field("connection")).isEqualTo("close");
+            client.halfClose();
+            await("the drain ends", () -> gateway.endedDrains() == 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 200 OK\r\nConnection: close", "HTTP/1.0 200 OK", "no HTTP"})
+    void theLastAnswerOfASessionSaysSo(String head) throws IOException {
+        var director = StubDirector.scripted("a", stub -> {
+            stub.request();
+            stub.send(head + "\r\nContent-Length: 0\r\n\r\n");
+        });
+        try (var gateway = options(director).start();
+                var client = RawClient.connect(gateway.port())) {
+            assertThat(client.post("/", "event").field("connection")).isEmpty();
+
+            assertThat(authenticate(client, "Kerberos x").field("connection")).isEqualTo("close");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15000, false", "15000, true", "300000, false"})
+    void aHandshakeOutlastsChallengesThatComeBeforeTheEndOfTheirUploads(int halfBytes, boolean chunked)
+            throws IOException {
+        var half = chunked ? "%x\r\n%s\r\n".formatted(halfBytes, "x".repeat(halfBytes)) : "x".repeat(halfBytes);
+        var rest = chunked ? half + "0\r\n\r\n" : half;
+        var head = "POST / HTTP/1.1\r\nHost: a\r\n"
+                + (chunked ? "Transfer-Encoding: chunked" : "Content-Length: " + 2 * halfBytes) + "\r\n";
+        try (var gateway = options(challengingAtTheHead()).start();
+                var client = RawClient.connect(gateway.port())) {
+            for (var credential : List.of("", "Authorization: NTLM hello\r\n")) {
+                var challenge = client.send(head + credential + "\r\n" + half).reply();
+                assertThat(challenge.status()).isEqualTo(401);
+                assertThat(challenge.field("connection")).isEmpty();
+                client.send(rest);
+            }
+
+            client.send(head + "Authorization: NTLM right\r\n\r\n" + half + rest);
+
+            assertThat(client.reply().status()).isEqualTo(200);
+            assertThat(count(gateway, "lost")).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDirectorThatBreaksOffAfterItsEarlyChallengeEndsTheConnection(boolean resets) throws IOException {
+        var director = challengingAtTheHead();
+        try (var gateway = options(director).start();
+                var client = RawClient.connect(gateway.port())) {
+            client.send("POST / HTTP/1.1\r\nHost: a\r\nAuthorization: NTLM hello\r\nContent-Length: 2\r\n\r\nx")
+                    .reply();
+
+            if (resets) {
+                director.connections().getFirst().reset();
+            } else {
+                director.connections().getFirst().socket().getOutputStream().write('x');
+            }
+
+            assertThat(client.readToEnd()).isEmpty();
+            assertThat(gateway.logEntry(0).cause()).isNull();
         }
     }
 
@@ -118,6 +204,10 @@ class ConnectionAuthenticationIT {
 
                     assertThat(stranger.response(1).status()).isEqualTo("401");
                     assertThat(client.response(3).status()).isEqualTo("200");
+
+                    session.goAway(3, Http2Error.NO_ERROR);
+                    assertThat(client.awaitFrame(Http2FrameTypes.GO_AWAY).errorCode())
+                            .isZero();
                 }
             }
         }
@@ -196,13 +286,30 @@ class ConnectionAuthenticationIT {
         return TestGatewayOptions.with(stubs).listener("protocol: http").eventLoops(1);
     }
 
-    private static void authenticate(RawClient client, String credential) throws IOException {
-        client.send("POST / HTTP/1.1\r\nHost: a\r\nAuthorization: " + credential + "\r\n\r\n")
+    private static ReceivedResponse authenticate(RawClient client, String credential) throws IOException {
+        return client.send("POST / HTTP/1.1\r\nHost: a\r\nAuthorization: " + credential + "\r\n\r\n")
                 .reply();
     }
 
     private int openConnections() {
         return directors.stream().mapToInt(StubDirector::openConnections).sum();
+    }
+
+    /// Accepts only the second step of a handshake, on the connection of the first.
+    private static StubDirector challengingAtTheHead() {
+        return StubDirector.scripted("a", stub -> {
+            boolean begun = false;
+            for (var request = stub.head(); request != null; request = stub.head()) {
+                if (begun && request.field("authorization").endsWith("right")) {
+                    stub.readBody(request);
+                    stub.ok("");
+                } else {
+                    stub.send("HTTP/1.1 401 Unauthorized\r\nWWW-Authenticate: NTLM\r\nContent-Length: 0\r\n\r\n");
+                    stub.readBody(request);
+                }
+                begun = request.field("authorization").endsWith("hello");
+            }
+        });
     }
 
     /// Answers with the credential that the connection has carried last.

@@ -21,7 +21,7 @@ public interface AcceptedConnection {
     /// open another.
     boolean isOutdated();
 
-    /// Whether the connection is outdated, or the gateway is shutting down.
+    /// Whether the connection is outdated, or the gateway is shutting down or isolated.
     boolean closesAfterResponse();
 
     /// Whether it is this connection's turn to move to the process that has taken over.

@@ -24,4 +24,9 @@ public interface ClientConnection {
     ///
     /// @param cause is recorded if the close may cost the client its first request
     void closeWhenIdle(RejectionCause cause);
+
+    /// The same while the listener stays, so that a new connection may still send its first request.
+    default void askToReconnect() {
+        closeWhenIdle(RejectionCause.REBALANCED);
+    }
 }

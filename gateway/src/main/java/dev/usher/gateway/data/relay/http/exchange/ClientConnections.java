@@ -61,6 +61,10 @@ public final class ClientConnections {
                 .forEach(registration -> registration.connection.closeWhenIdle(cause));
     }
 
+    public void askToReconnect() {
+        List.copyOf(connections).forEach(registration -> registration.connection.askToReconnect());
+    }
+
     /// The exchanges in flight.
     ///
     /// Finding those of a token or a Director walks all connections: rare, where an index would cost every

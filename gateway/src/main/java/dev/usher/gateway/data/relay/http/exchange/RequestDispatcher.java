@@ -31,6 +31,13 @@ public interface RequestDispatcher {
     /// @param reason why it failed, if it did
     default void onOutcome(HttpExchange exchange, RequestOutcome outcome, String reason) {}
 
+    /// Whether a session of the client at a Director is ending, so that the client must connect and authenticate again.
+    ///
+    /// @param challenge whether the current response is a step of a handshake, which may finish first
+    default boolean endsSession(boolean challenge) {
+        return false;
+    }
+
     /// Called when the client's connection will bring no more requests.
     default void onConnectionEnd() {}
 }

@@ -5,17 +5,26 @@ import dev.usher.gateway.data.director.HttpConnectionCounts;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Connections of one event loop to one port of one Director, for one protocol. *Confined to one event loop.*
 public abstract class UpstreamConnectionPool {
 
     /// @param connections limit of connections in use, and of idle ones, for all pools with the same `counts`
     /// @param idleTimeout after which an unused connection is closed
-    /// @param reserved whether the pool serves one client connection, for which its first connection never expires
-    public record Limits(int connections, Duration idleTimeout, HttpConnectionCounts counts, boolean reserved) {
+    /// @param onSessionEnd null for a shared pool; else runs when the first connection, which never expires, ends
+    public record Limits(
+            int connections,
+            Duration idleTimeout,
+            HttpConnectionCounts counts,
+            @Nullable Runnable onSessionEnd) {
         /// For a pool that is counted by itself.
         public Limits(int connections, Duration idleTimeout) {
-            this(connections, idleTimeout, new HttpConnectionCounts(), false);
+            this(connections, idleTimeout, new HttpConnectionCounts(), null);
+        }
+
+        public boolean reserved() {
+            return onSessionEnd != null;
         }
     }
 
@@ -66,6 +75,16 @@ public abstract class UpstreamConnectionPool {
     public void closeWhenReleased() {
         closed = true;
         closeIdle();
+    }
+
+    /// Whether the first connection of a reserved pool has a request, or has had one since `nanos`.
+    public abstract boolean hasUsedSessionSince(long nanos);
+
+    protected void reportSessionEnd() {
+        var listener = limits.onSessionEnd();
+        if (listener != null && !closed) {
+            listener.run();
+        }
     }
 
     protected boolean isFull() {

@@ -46,6 +46,12 @@ final class Http1ClientStream implements ClientStream {
     private boolean keepAlive;
     private boolean endsWithConnection;
 
+    /// Whether the request has gone to a connection that is reserved for this client.
+    boolean inSession;
+
+    /// Whether the response is complete, and the exchange only passes the rest of the request on.
+    private boolean endsAfterUpload;
+
     Http1ClientStream(Http1DownstreamHandler connection, ClientConnectionContext context, Channel channel) {
         this.connection = connection;
         this.context = context;
@@ -84,6 +90,8 @@ final class Http1ClientStream implements ClientStream {
         headRequest = request.methodIs("HEAD");
         keepAlive = !request.hasConnectionClose && (!http10 || request.hasConnectionKeepAlive);
         endsWithConnection = false;
+        inSession = false;
+        endsAfterUpload = false;
         var created = new HttpExchange(this, context, startedNanos, headCompleteNanos);
         exchange = created;
         return created;
@@ -126,6 +134,12 @@ final class Http1ClientStream implements ClientStream {
             case COMPLETE -> {
                 gatherer.onRequestEnd(in.isReadable());
                 connection.enter(DownstreamState.RESPONSE);
+                if (endsAfterUpload) {
+                    current.flushToDirector();
+                    if (current.isLive()) {
+                        current.onResponseEnd();
+                    }
+                }
             }
             case MALFORMED -> current.reject(RejectionCause.BAD_REQUEST, body.brokenRule().text);
         }
@@ -210,12 +224,32 @@ final class Http1ClientStream implements ClientStream {
     public void writeResponseHead(HttpHead response, boolean lengthKnown, int bodyBytesHere) {
         boolean chunked = !lengthKnown && !http10;
         endsWithConnection = !lengthKnown && http10;
-        keepAlive &= connection.state() == DownstreamState.RESPONSE
-                && !context.stages().connection().closesAfterResponse()
+        keepAlive &= (connection.state() == DownstreamState.RESPONSE || isChallengedWithinUpload())
+                && !closesAfterResponse(inSession && response.status == 401)
                 && !endsWithConnection;
         var out = output.startMessage(response.length + 128, bodyBytesHere);
         HttpHeadWriter.writeResponse(response, chunked, headEnd(), out);
         output.setChunked(chunked);
+    }
+
+    /// A challenge of NTLM holds only on its connections, so the upload goes on (RFC 9110, 10.1.1). A client that has
+    /// no session to lose, and waits for 100 Continue, is spared its body.
+    private boolean isChallengedWithinUpload() {
+        return connection.state() == DownstreamState.BODY
+                && exchange != null
+                && exchange.summary().isChallenged()
+                && (inSession || !expectsContinue);
+    }
+
+    /// Called at the end of the response. Returns whether this stream will end the exchange, after the request's body.
+    boolean tryEndAfterUpload() {
+        endsAfterUpload = keepAlive && isChallengedWithinUpload();
+        return endsAfterUpload;
+    }
+
+    private boolean closesAfterResponse(boolean challenge) {
+        return context.stages().connection().closesAfterResponse()
+                || context.stages().dispatcher().endsSession(challenge);
     }
 
     private byte[] headEnd() {
@@ -244,9 +278,7 @@ final class Http1ClientStream implements ClientStream {
 
     @Override
     public int writeError(RejectionCause cause, String detail, RefusalStyle style, @Nullable String requestId) {
-        keepAlive &= !context.stages().connection().closesAfterResponse()
-                && !connection.hasDeparted()
-                && canDiscardRequest();
+        keepAlive &= !inSession && !closesAfterResponse(false) && !connection.hasDeparted() && canDiscardRequest();
         var out = output.startMessage(768, 0);
         return ErrorResponse.of(
                         cause, detail, style, requestId, context.loop().random.nextInt())

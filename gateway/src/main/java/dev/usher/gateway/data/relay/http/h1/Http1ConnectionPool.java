@@ -75,11 +75,17 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
                 callback.onConnectFailure(failure);
                 return;
             }
+            if (isReserved() && session == null) {
+                session = connection;
+                sessionIdle = false;
+                limits.counts().addReserved(1);
+            }
             connection.channel().closeFuture().addListener(_ -> {
                 addOpen(-1);
                 if (connection.equals(session)) {
                     session = null;
                     limits.counts().addReserved(-1);
+                    reportSessionEnd();
                 }
                 if (idle.remove(connection)) {
                     keepAlive.forget();
@@ -98,15 +104,26 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
         return limits.reserved();
     }
 
+    @Override
+    public boolean hasUsedSessionSince(long nanos) {
+        return session == null ? openCount > 0 : !sessionIdle || session.idleSinceNanos - nanos > 0;
+    }
+
+    /// Called before the client gets the head of the last response on `connection`.
+    void onLastResponse(Http1UpstreamHandler connection) {
+        if (connection.equals(session)) {
+            reportSessionEnd();
+        }
+    }
+
     /// Takes back a connection, or closes it.
     ///
     /// @param reusable whether another exchange may use it
     void release(Http1UpstreamHandler connection, boolean reusable) {
         limits.counts().addInUse(-1);
         boolean stays = reusable && !closed;
-        if (stays && isReserved() && (session == null || connection.equals(session))) {
-            limits.counts().addReserved(session == null ? 1 : 0);
-            session = connection;
+        if (stays && connection.equals(session)) {
+            connection.idleSinceNanos = loop.clock.nanos();
             sessionIdle = true;
         } else if (stays && !limits.counts().hasMoreIdleThan(limits.connections())) {
             connection.idleSinceNanos = loop.clock.nanos();

@@ -224,6 +224,16 @@ public final class Http1DownstreamHandler extends SimpleChannelInboundHandler<By
     }
 
     @Override
+    public void askToReconnect() {
+        if (state == DownstreamState.DISCARD_BODY
+                || (state == DownstreamState.HEAD && input.hadRequest() && input.isEmpty())) {
+            linger();
+        } else if (stream().responseStarted()) {
+            stream().closeAfterExchange();
+        }
+    }
+
+    @Override
     public long pendingBytes() {
         var exchange = stream().exchange;
         long buffered = input.pendingBytes() + stream().output.pendingBytes();

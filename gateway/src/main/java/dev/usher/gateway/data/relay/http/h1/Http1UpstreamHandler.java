@@ -93,6 +93,9 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         exchange = newExchange;
         body = null;
         responseComplete = false;
+        if (pool.isReserved() && newExchange.client() instanceof Http1ClientStream client) {
+            client.inSession = true;
+        }
         int addedBytes = request.identity.length() + (request.rewrite == null ? 0 : request.rewrite.length());
         var out = output().startMessage(request.length + addedBytes + ADDED_FIELDS_BYTES, bodyBytesHere);
         HttpHeadWriter.writeRequest(
@@ -188,7 +191,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
-        if (exchange == null) {
+        if (exchange == null || responseComplete) {
             // An unrequested response must not become the answer to the next request.
             ctx.close();
             return;
@@ -197,7 +200,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     }
 
     private void read(ByteBuf in) {
-        while (in.isReadable() && exchange != null) {
+        while (in.isReadable() && exchange != null && !responseComplete) {
             if (webSocket != null) {
                 webSocket.onDirectorBytes(in);
                 continue;
@@ -267,6 +270,9 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
                 || newBody.endsWithConnection()
                 || exchange.headRequest && !pool.isReserved()
                 || withoutBody && (head.chunked || head.contentLength > 0);
+        if (closeAfterResponse) {
+            pool.onLastResponse(this);
+        }
         exchange.onResponseHead(head, !newBody.hasUnknownLength(), bodyBytesHere);
     }
 
@@ -276,7 +282,14 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
             case COMPLETE -> {
                 responseComplete = true;
                 closeAfterResponse |= in.isReadable();
-                exchange.onResponseEnd();
+                if (!closeAfterResponse
+                        && exchange.client() instanceof Http1ClientStream client
+                        && client.tryEndAfterUpload()) {
+                    // A Director that does not read the rest might answer it as the next client's request.
+                    closeAfterResponse = !pool.isReserved();
+                } else {
+                    exchange.onResponseEnd();
+                }
             }
             case MALFORMED -> fail("sent a malformed response body");
         }
@@ -344,6 +357,8 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
             webSocket.onResponseFailure(ResponseFailure.DIRECTOR_FAILED, reason);
         } else if (gatewayFailure != null) {
             current.onInternalError(gatewayFailure);
+        } else if (responseComplete) {
+            current.onResponseEnd();
         } else if (body != null && body.endsWithConnection() && failure == null && !connectionBroken) {
             current.client().end(NO_TRAILER);
             current.onResponseEnd();

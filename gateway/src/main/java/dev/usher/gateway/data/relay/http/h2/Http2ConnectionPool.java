@@ -242,14 +242,25 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
     ///
     /// @param reason why, if it never took any
     void onRetired(Http2UpstreamHandler connection, String reason) {
+        boolean first = ready.indexOf(connection) == 0;
         if (ready.remove(connection)) {
             onCapacityChange();
+            if (first) {
+                reportSessionEnd();
+            }
         } else {
             onConnectFailure(
                     connection,
                     new ConnectFailure(RejectionCause.DIRECTOR_WITHOUT_HTTP2, reason, reason.equals(SETTINGS_LATE)),
                     reason.startsWith(INVALID));
         }
+    }
+
+    @Override
+    public boolean hasUsedSessionSince(long nanos) {
+        return ready.isEmpty()
+                ? !connecting.isEmpty()
+                : !ready.getFirst().streams.isEmpty() || ready.getFirst().idleSinceNanos - nanos > 0;
     }
 
     @Override

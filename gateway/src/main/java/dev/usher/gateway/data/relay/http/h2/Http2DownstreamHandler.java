@@ -417,7 +417,9 @@ public final class Http2DownstreamHandler extends Http2Connection implements Cli
             return;
         }
         var accepted = context.stages().connection();
-        if (accepted.isOutdated() || accepted.movesToSuccessor()) {
+        if (accepted.isOutdated()
+                || accepted.movesToSuccessor()
+                || context.stages().dispatcher().endsSession(false)) {
             goAway();
         }
         if (goAwayNanos != 0 && now - goAwayNanos >= GOAWAY_NANOS) {

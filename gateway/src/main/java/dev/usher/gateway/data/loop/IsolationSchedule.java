@@ -1,0 +1,47 @@
+package dev.usher.gateway.data.loop;
+
+import java.time.Duration;
+
+/// Decides when an isolated gateway asks its senders to reconnect.
+///
+/// A sender comes back if its load balancer has not noticed yet, or if it knows no other gateway. So senders are asked
+/// again, each time after twice as long. *Thread-safe:* updates are synchronized, and readers use volatile fields.
+public final class IsolationSchedule {
+    /// `ready_delay` is 0 where something else delays a stop, as in Kubernetes.
+    private static final long DELAY_NANOS_MIN = Duration.ofSeconds(5).toNanos();
+
+    private volatile boolean isolated;
+    private volatile boolean closesAfterResponses;
+    private long sinceNanos;
+    private long waitNanos;
+
+    /// Returns whether to ask all senders now.
+    ///
+    /// @param delay how long load balancers need to notice that a gateway is not ready
+    public synchronized boolean update(boolean nowIsolated, Duration delay, long nowNanos) {
+        if (nowIsolated != isolated) {
+            isolated = nowIsolated;
+            closesAfterResponses = false;
+            sinceNanos = nowNanos;
+            waitNanos = Math.max(DELAY_NANOS_MIN, delay.toNanos());
+        }
+        if (!isolated || nowNanos - sinceNanos < waitNanos) {
+            return false;
+        }
+        if (!closesAfterResponses) {
+            // Busy HTTP/1.1 clients leave first, with a response: a close could meet their next request.
+            closesAfterResponses = true;
+            return false;
+        }
+        waitNanos = 2 * (nowNanos - sinceNanos);
+        return true;
+    }
+
+    public boolean isIsolated() {
+        return isolated;
+    }
+
+    public boolean closesAfterResponses() {
+        return closesAfterResponses;
+    }
+}
