@@ -86,7 +86,7 @@ metrics:
   usher_ready: This gauge is 1 if `/readyz` answers 200, and otherwise 0.
   usher_refused_total: The number of connections, requests and datagrams that the gateway refused or ended early. `reason` is the [cause code](causes.md).
   usher_request_duration_seconds: The time from the first byte of a request to the last byte of its response.
-  usher_request_outcomes_total: "The number of HTTP requests that have ended, by [what became of their data](../traffic/balancing.md#what-an-answer-means). A request without a body counts as `delivered` after any answer of a Director."
+  usher_request_outcomes_total: "The number of HTTP requests that have ended, by [what became of their data](../traffic/balancing.md#what-an-answer-means). A request without a body counts as `delivered` after any answer of a Director. Other [failed health checks](../traffic/source-address.md#health-checks-at-a-listener) are left out."
   usher_requests_total: The number of HTTP requests that have ended, by the class of their status; `none` means that no status was sent.
   usher_trace_spans_total: "The number of spans in trace exports that were split by `hash_on: trace_id`. `delivered`: a Director has taken them. `rejected`: a Director has refused them for good, so they are lost. `undelivered`: the sender was asked to repeat them, or has left."
   usher_trace_exports_not_split_total: The number of trace exports that the gateway could not read, and that one Director took whole.

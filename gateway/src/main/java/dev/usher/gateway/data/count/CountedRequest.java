@@ -41,6 +41,9 @@ public interface CountedRequest {
 
     boolean announcesData();
 
+    /// Whether it is another load balancer's check, so that its fate is not that of any data.
+    boolean isFailedHealthCheck();
+
     boolean isUploadCut();
 
     boolean hasAuthorization();

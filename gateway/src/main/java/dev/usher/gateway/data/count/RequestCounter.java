@@ -65,13 +65,16 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
     }
 
     private void countFate(CountedRequest request, ExchangeMeters exchanges) {
-        var fate = request.fate();
-        Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         onOwnRequestEnded(request);
         var cause = request.cause();
         if (cause != null) {
             meters.counts.addRejections(cause, 1);
         }
+        if (request.isFailedHealthCheck()) {
+            return;
+        }
+        var fate = request.fate();
+        Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         long bytes = request.takeNewBytes(request.bytesIn());
         if (fate != ExchangeOutcome.Fate.DELIVERED) {
             onFailed(request, trouble(fate == ExchangeOutcome.Fate.LOST, codeOf(request), request), bytes);

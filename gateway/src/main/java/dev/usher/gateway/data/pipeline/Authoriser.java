@@ -26,6 +26,7 @@ import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -77,6 +78,15 @@ public final class Authoriser implements RequestAuthoriser {
         var result = runStages(policy, source, request, token, null);
         if (connection != null && result instanceof Passed(AuthenticatedExchange(var _, var used)) && used != null) {
             state.tokenUsage.recordUse(used);
+        }
+        if (result instanceof Rejected<?> rejected
+                && rejected.cause() == RejectionCause.NO_ROUTE
+                && (condition.shuttingDown() || condition.isolation.isIsolated())
+                && request instanceof HttpHead head
+                && head.isHealthCall()) {
+            // A load balancer that checks only by gRPC cannot ask /readyz, and takes UNIMPLEMENTED for healthy.
+            return new Rejected<>(
+                    condition.shuttingDown() ? RejectionCause.SHUTTING_DOWN : RejectionCause.NO_HEALTHY_DIRECTOR);
         }
         return result;
     }

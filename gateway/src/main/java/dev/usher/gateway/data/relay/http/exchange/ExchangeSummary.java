@@ -107,6 +107,7 @@ public final class ExchangeSummary implements CountedRequest {
     boolean uploadCut;
 
     boolean challenged;
+    boolean failedHealthCheck;
 
     private @Nullable String quote;
     private @Nullable SpanCounts spans;
@@ -204,6 +205,11 @@ public final class ExchangeSummary implements CountedRequest {
         return challenged && cause == null;
     }
 
+    @Override
+    public boolean isFailedHealthCheck() {
+        return failedHealthCheck;
+    }
+
     public boolean isGrpc() {
         return grpc;
     }
@@ -285,11 +291,11 @@ public final class ExchangeSummary implements CountedRequest {
     @Override
     public boolean hasFailed() {
         if (cause != null) {
-            return !completed;
+            return !completed && !failedHealthCheck;
         }
         return switch (outcome().fault) {
             case NONE -> false;
-            case UNCLEAR -> fate() == Fate.LOST || fate() == Fate.REFUSED;
+            case UNCLEAR -> !failedHealthCheck && (fate() == Fate.LOST || fate() == Fate.REFUSED);
             case DIRECTOR -> true;
         };
     }

@@ -450,6 +450,8 @@ public abstract class RelayedExchange {
     protected void recordEnd(boolean directorFailed, boolean reusable) {
         detach(reusable);
         summary.bytesIn = bytesFromClient();
+        summary.failedHealthCheck =
+                FailedHealthChecks.include(summary, request, fromTrustedProxy ? context.peer() : null);
         countForToken();
         summary.endedNanos = now();
         stages().recorder().onEnded(summary);

@@ -327,8 +327,11 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
 
     /// Whether a request has a body. gRPC's health checks count as having none, as those of HTTP.
     public boolean isUpload() {
-        return (chunked || contentLength > 0)
-                && !(isGrpc && HttpCharacters.startsWith(bytes, pathStart, pathEnd, "/grpc.health."));
+        return (chunked || contentLength > 0) && !isHealthCall();
+    }
+
+    public boolean isHealthCall() {
+        return isGrpc && HealthRequests.isCall(this, pathStart, pathEnd);
     }
 
     /// Whether this response asks for the first credential of a connection, or for the next one of a handshake.
