@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -182,6 +183,10 @@ final class TwoGatewayEstate implements AutoCloseable {
                             StoreEditor.SECRET_KEY,
                             listenerPort,
                             directorsYaml));
+        }
+
+        Map<String, String> commandEnvironment() {
+            return Map.of("USHER_ADMIN_URL", api.url(), "USHER_API_TOKEN", token.reveal());
         }
 
         void awaitReady() {

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "rollout",
         description = "Rolling updates of a cluster, one Director at a time.",
         subcommands = {
+            RolloutRunCommand.class,
             RolloutCommand.Start.class,
             RolloutCommand.Status.class,
             RolloutCommand.History.class,

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.control.api.SampleDeviceAccounts;
+import dev.usher.gateway.control.cluster.ClusterFixtures;
 import dev.usher.gateway.upgrade.surface.CommandResults;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -110,6 +111,8 @@ public final class CommandTour extends CommandFixture {
                 .ok();
         var rotateLine = "rotate token kept --cluster made";
         record(rotateLine, rotateLine, "").ok();
+        var stopped = run("rollout run " + ClusterFixtures.CLUSTER + " -o json -- true");
+        results.add("rollout run CLUSTER -- true (without a healthy Director)", stopped.code(), stopped.out());
         var endLine = "end-sessions secret@example.com";
         record(endLine, endLine, "").ok();
     }

@@ -30,7 +30,7 @@ class PoolCommandsIT extends CommandFixture {
         assertThat(run("pool add main d-1").failed(1)).contains("is in cluster made");
         assertThat(run("pool add main nobody").failed(1)).contains("the name of a Director");
         assertThat(run("pool add made 127.0.0.1:80").failed(1)).contains("expected: a pool");
-        assertThat(run("rollout start main 2.5.0").failed(1)).contains("rolling updates need sidecars");
+        assertThat(run("rollout start main 2.5.0").failed(1)).contains("update a pool with usher rollout run");
 
         run("disable pool main").ok();
         run("pool add main 127.0.0.4:80").ok();

@@ -66,6 +66,12 @@ class TypedFlagsTest {
             token list --cluster b | CLUSTER without a flag
             gateway --config a.yaml | FILE without a flag
             import tokens a.csv --cluster b | --file a.csv
+            rollout run main sh -o json | then --, then the program
+            rollout run main sh -- true | then --, then the program
+            rollout run main -- | PROGRAM
+            rollout run main -- ./missing | PROGRAM: ./missing (expected: an executable file
+            rollout run main -- {address} | only those may have {name} or {address}
+            rollout run main --soak 1h -- true | --soak: 1h (expected: at most 30m)
             create token a b | --cluster b
             """)
     void aMistakenValueIsRefusedWithTheRightForm(String typed, String advice) {

@@ -69,7 +69,7 @@ class PoolSettingsTest {
             directors: [a:1], plaintext: accepted          | plaintext: given
             directors: [a:1], tls: {enabled: true}         | services.NAME.tls
             directors: [a:1], revision: 2                  | revision: 2
-            directors: [a:1], update: {version: 2.0.0}     | rolling updates need sidecars
+            directors: [a:1], update: {version: 2.0.0}     | update a pool with usher rollout run
             """)
     void refuses(String keys, String problem) {
         assertThatThrownBy(() -> read("", "type: pool, " + keys)).hasMessageContaining(problem);

@@ -19,7 +19,7 @@ public record ServiceAnswers(AnswerCounts own, AnswerCounts others) {
     }
 
     /// Whether it has failed requests and answered none well, unlike its peers.
-    boolean hasOnlyFailed() {
+    public boolean hasOnlyFailed() {
         return own.faults() > 0
                 && own.faults() + own.waiting() >= own.requests()
                 && isFarLarger(own.requests(), others.faults());

@@ -27,7 +27,7 @@ public final class PoolKeys implements ClusterTypeKeys {
     /// Sets of Directors are bit masks of this length.
     public static final int SIZE_MAX = Long.SIZE;
 
-    public static final String NO_ROLLOUTS = "rolling updates need sidecars, which a pool does not have";
+    public static final String NO_ROLLOUTS = "updates to a version need sidecars; update a pool with usher rollout run";
     private static final String NO_SIDECARS = "given (expected: none with type: pool, which has no sidecars";
     private static final int NAME_LENGTH_MAX = 64;
 

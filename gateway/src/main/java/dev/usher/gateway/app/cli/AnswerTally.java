@@ -1,0 +1,87 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.control.rollout.plan.ServiceAnswers;
+import dev.usher.gateway.core.status.AnswerCounts;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Adds up how the Directors of a first reading have answered at all gateways since then. The counters of each gateway
+/// process count from its own first report. *Confined to one thread.*
+final class AnswerTally {
+
+    /// The largest pool at 64 gateway processes. Beyond it, the reports that were not repeated for longest are dropped.
+    static final int REPORTS_MAX = 4096;
+
+    private final List<String> directors;
+    private final LinkedHashMap<String, JsonObject> previous = new LinkedHashMap<>();
+    private final Map<String, Long> failures = new HashMap<>();
+    private final Map<Endpoint, AnswerCounts> answers = new HashMap<>();
+
+    private record Endpoint(String director, String service) {}
+
+    AnswerTally(ClusterReading first) {
+        directors = first.names();
+        add(first);
+    }
+
+    void add(ClusterReading reading) {
+        answers.replaceAll((_, sum) -> new AnswerCounts(sum.requests(), sum.unanswered(), 0, sum.faults()));
+        for (var report : reading.reports()) {
+            var before = previous.putLast(report.id() + " " + report.director(), report.figures());
+            if (before != null && directors.contains(report.director())) {
+                add(report.director(), before, report.figures());
+            }
+            if (previous.size() > REPORTS_MAX) {
+                previous.pollFirstEntry();
+            }
+        }
+    }
+
+    private void add(String director, JsonObject before, JsonObject now) {
+        failures.merge(director, increase("failures", before, now), Long::sum);
+        for (var service : now.getJsonObject("answers").fieldNames()) {
+            var from = before.getJsonObject("answers").getJsonObject(service, JsonObject.of());
+            var to = now.getJsonObject("answers").getJsonObject(service);
+            var added = new AnswerCounts(
+                    increase("requests", from, to),
+                    increase("unanswered", from, to),
+                    to.getLong("waiting"),
+                    increase("faults", from, to));
+            answers.merge(new Endpoint(director, service), added, AnswerCounts::plus);
+        }
+    }
+
+    /// The counters of a Director that has left its pool and returned begin again.
+    private static long increase(String key, JsonObject before, JsonObject now) {
+        return Math.max(0, now.getLong(key) - before.getLong(key, 0L));
+    }
+
+    long failures(String director) {
+        return failures.getOrDefault(director, 0L);
+    }
+
+    long requests(String director) {
+        return services(director).values().stream()
+                .mapToLong(each -> each.own().requests())
+                .sum();
+    }
+
+    /// Each service of a Director beside that service of the others.
+    Map<String, ServiceAnswers> services(String director) {
+        var services = new TreeMap<String, ServiceAnswers>();
+        answers.forEach((endpoint, own) -> {
+            if (endpoint.director.equals(director)) {
+                var others = directors.stream()
+                        .filter(other -> !other.equals(director))
+                        .map(other -> answers.getOrDefault(new Endpoint(other, endpoint.service), AnswerCounts.NONE))
+                        .reduce(AnswerCounts.NONE, AnswerCounts::plus);
+                services.put(endpoint.service, new ServiceAnswers(own, others));
+            }
+        });
+        return services;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/// Reads one cluster again and again, also across a takeover or restart of the gateway. *Confined to one thread.*
+final class ClusterPoller {
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    private final RetryingStatusReader reader;
+    private final Consumer<ClusterReading> onRead;
+    private ClusterReading latest;
+
+    ClusterPoller(
+            AdminApiClient client, CommandEnvironment context, ClusterReading first, Consumer<ClusterReading> onRead) {
+        this.reader =
+                new RetryingStatusReader(client, context, new ProgressPrinter(context.terminal(), false), "drain");
+        this.latest = first;
+        this.onRead = onRead;
+    }
+
+    ClusterReading latest() {
+        return latest;
+    }
+
+    /// Reads after a pause.
+    ClusterReading next() throws IOException, InterruptedException {
+        sleeper().sleep(INTERVAL);
+        return read();
+    }
+
+    /// Throws after a [StopSignal], so nothing that depends on a reading begins after one.
+    ClusterReading read() throws IOException, InterruptedException {
+        latest = new ClusterReading(
+                reader.get("/clusters/" + latest.name()),
+                AdminApiClient.items(reader.get(ClusterReading.directorsPath(latest.name()))));
+        onRead.accept(latest);
+        sleeper().sleep(Duration.ZERO);
+        return latest;
+    }
+
+    AdminApiClient client() {
+        return reader.client();
+    }
+
+    CommandEnvironment.Sleeper sleeper() {
+        return reader.context().sleeper();
+    }
+
+    long nanos() {
+        return reader.context().ticker().nanos();
+    }
+
+    boolean hasPassed(Duration time, long sinceNanos) {
+        return nanos() - sinceNanos >= time.toNanos();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.AdminApiClient.items;
+import static dev.usher.gateway.app.client.AdminApiClient.objects;
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.cli.RollingRunStep.Outcome;
+import dev.usher.gateway.app.cli.RollingRunStep.Result;
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Records how far `usher rollout run` has come and what failed meanwhile, and words its result. *Confined to one
+/// thread.*
+final class RollingRunReport {
+    private static final int LISTED_MAX = 20;
+    private static final Duration LAST_READ_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ClusterReading start;
+    private final long startEpochMillis;
+    private final AnswerTally tally;
+    private final Map<String, Outcome> outcomes = new HashMap<>();
+    private final Set<String> unreportedGateways = new TreeSet<>();
+    private @Nullable String stoppedAt;
+
+    /// @param first the Director to begin with; null for the cluster's first
+    RollingRunReport(ClusterReading start, @Nullable String first, long startEpochMillis) {
+        this.start = start;
+        this.startEpochMillis = startEpochMillis;
+        this.tally = new AnswerTally(start);
+        start.names().stream()
+                .takeWhile(name -> first != null && !name.equals(first))
+                .forEach(name -> outcomes.put(name, Outcome.untouched(Result.SKIPPED)));
+    }
+
+    /// The Director whose turn it is; null at the end. Those that have joined since the start get no turn.
+    @Nullable
+    String next() {
+        return start.names().stream()
+                .filter(name -> !hasStopped() && !outcomes.containsKey(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    void add(String director, Outcome outcome) {
+        outcomes.put(director, outcome);
+        stoppedAt = outcome.problem() == null ? null : director;
+    }
+
+    boolean hasStopped() {
+        return stoppedAt != null;
+    }
+
+    void count(ClusterReading reading) {
+        tally.add(reading);
+        reading.directors().stream()
+                .flatMap(each -> new DrainProgress(each).unreportedGateways().stream())
+                .takeWhile(_ -> unreportedGateways.size() < LISTED_MAX)
+                .forEach(unreportedGateways::add);
+    }
+
+    /// @param commandsToGoOn gets the Director to go on with, and those to undrain first
+    JsonObject finish(AdminApiClient client, BiFunction<String, List<String>, List<String>> commandsToGoOn) {
+        ClusterReading end = null;
+        JsonArray incidents = null;
+        try {
+            client.setResponseTimeout(LAST_READ_TIMEOUT);
+            end = new ClusterReading(start.cluster(), items(client.get(ClusterReading.directorsPath(start.name()))));
+            count(end);
+            var query = "?cluster=" + start.name() + "&from=" + Instant.ofEpochMilli(startEpochMillis);
+            incidents = IncidentPrinter.read(client, query, LISTED_MAX).getJsonArray("items");
+        } catch (IOException _) {
+            // The result says what is unknown.
+        }
+        var director = stoppedAt;
+        var commands = director == null
+                ? List.<String>of()
+                : commandsToGoOn.apply(director, outcome(director).leftDrained() ? List.of(director) : List.of());
+        return new JsonObject()
+                .put("cluster", start.name())
+                .put("state", director == null ? "completed" : "stopped")
+                .put("stopped_at", director)
+                .put("reason", director == null ? null : outcome(director).problem())
+                .put("directors", new JsonArray(rows(end)))
+                .put("incidents", incidents)
+                .put("unreported_gateways", new JsonArray(List.copyOf(unreportedGateways)))
+                .put("next_commands", new JsonArray(commands));
+    }
+
+    private Outcome outcome(String director) {
+        return outcomes.getOrDefault(director, Outcome.untouched(Result.NOT_STARTED));
+    }
+
+    private List<JsonObject> rows(@Nullable ClusterReading end) {
+        var present = end == null ? List.<String>of() : ResourceReader.names(end.directors());
+        return Stream.concat(start.names().stream(), present.stream())
+                .distinct()
+                .map(name -> new JsonObject()
+                        .put("name", name)
+                        .put("step", outcome(name).result().name().toLowerCase(Locale.ROOT))
+                        .put("state", end == null ? "unknown" : state(end.director(name)))
+                        .put("requests", tally.requests(name))
+                        .put("failures", tally.failures(name))
+                        .put("cut", outcome(name).cut()))
+                .toList();
+    }
+
+    private static String state(@Nullable JsonObject director) {
+        return director == null ? "removed" : director.getString("state");
+    }
+
+    static String format(JsonObject result) {
+        var table = TextTable.format(
+                Arrays.<@Nullable Object>asList("DIRECTOR", "STEP", "STATE", "REQUESTS", "FAILED", "CUT"),
+                result.getJsonArray("directors"),
+                row -> TextTable.values(row, "name", "step", "state", "requests", "failures", "cut"));
+        var lines = new ArrayList<>(whatFailed(result));
+        var commands = result.getJsonArray("next_commands");
+        if (commands.isEmpty()) {
+            var rows = objects(result, "directors");
+            long done = rows.stream()
+                    .filter(row -> "done".equals(row.getString("step")))
+                    .count();
+            lines.add("Completed: " + done + " of " + rows.size() + " Directors of " + result.getString("cluster")
+                    + " are done.");
+        } else {
+            lines.add("Stopped at " + result.getString("stopped_at") + ": " + result.getString("reason"));
+            lines.add("To go on:");
+            commands.forEach(command -> lines.add("  " + command));
+        }
+        return table + "\n"
+                + lines.stream().map(line -> escapeLine(line) + "\n").collect(Collectors.joining());
+    }
+
+    private static List<String> whatFailed(JsonObject result) {
+        var lines = new ArrayList<String>();
+        lines.add("Meanwhile %d of %d requests to Directors failed, and %d were cut at a drain's deadline."
+                .formatted(sum(result, "failures"), sum(result, "requests"), sum(result, "cut")));
+        for (var incident : objects(result, "incidents")) {
+            lines.add("Incident at gateway %s since %s: %s; %s"
+                    .formatted(
+                            incident.getValue("gateway"),
+                            incident.getValue("started_at"),
+                            incident.getValue("effect"),
+                            incident.getValue("cause")));
+        }
+        if (result.getValue("incidents") == null) {
+            lines.add("The gateway did not answer at the end, so more may have failed.");
+        }
+        var unreported = result.getJsonArray("unreported_gateways");
+        if (!unreported.isEmpty()) {
+            lines.add("Not counted are the gateways that could not report: " + TextTable.joined(unreported) + ".");
+        }
+        return lines;
+    }
+
+    private static long sum(JsonObject result, String key) {
+        return objects(result, "directors").stream()
+                .mapToLong(row -> row.getLong(key))
+                .sum();
+    }
+}

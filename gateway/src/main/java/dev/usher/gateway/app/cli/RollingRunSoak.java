@@ -1,0 +1,159 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.foundation.configreader.DurationAndSizeFormat.format;
+
+import dev.usher.gateway.app.cli.ClusterReading.AtGateway;
+import dev.usher.gateway.control.rollout.plan.ServiceAnswers;
+import dev.usher.gateway.core.config.cluster.RolloutOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Watches a Director at all gateways after its undrain, and judges its answers as a rollout does. It counts them from
+/// its construction on. *Confined to one thread.*
+final class RollingRunSoak {
+
+    /// Longer than the longest ejection, which may date from before the drain.
+    private static final Duration RETURN_WAIT = Duration.ofSeconds(45);
+
+    /// Within this time a gateway that cannot report has followed an undrain.
+    private static final Duration UNDRAIN_DELAY = Duration.ofSeconds(2);
+
+    private final String name;
+    private final ClusterPoller poller;
+    private final RolloutOptions options;
+    private final List<String> cutOffGateways;
+    private final Consumer<String> progress;
+    private final AnswerTally tally;
+    private List<AtGateway> reports = List.of();
+
+    /// @param cutOffGateways those whose view of the Director's health does not count
+    RollingRunSoak(
+            String name,
+            ClusterPoller poller,
+            RolloutOptions options,
+            List<String> cutOffGateways,
+            Consumer<String> progress) {
+        this.name = name;
+        this.poller = poller;
+        this.options = options;
+        this.cutOffGateways = cutOffGateways;
+        this.progress = progress;
+        this.tally = new AnswerTally(poller.latest());
+    }
+
+    /// Returns what is wrong with the Director, or null if it has passed.
+    @Nullable
+    String watch() throws IOException, InterruptedException {
+        progress.accept("undrained");
+        var fault = awaitReturn();
+        if (fault == null) {
+            progress.accept("watching its answers for " + format(options.soak()));
+            fault = soak();
+        }
+        if (fault == null) {
+            long requests = tally.requests(name);
+            progress.accept(
+                    requests == 0
+                            ? "done; it got no requests to judge it by"
+                            : "done; " + tally.failures(name) + " of " + requests + " requests failed");
+        }
+        return fault;
+    }
+
+    /// The next drain must not reach a gateway before this Director serves there.
+    private @Nullable String awaitReturn() throws IOException, InterruptedException {
+        long start = poller.nanos();
+        var checks = poller.latest().timeOfChecksAwaited();
+        while (true) {
+            poll();
+            var fault = serviceThat(ServiceAnswers::isFarWorseThanOthers);
+            var absence = absence();
+            boolean ejectedAnew = tally.failures(name) > 0
+                    && reports.stream().anyMatch(each -> each.health().equals("ejected"));
+            if (fault != null || ejectedAnew || poller.hasPassed(RETURN_WAIT.plus(checks), start)) {
+                return fault != null ? fault : absence;
+            }
+            if (absence == null && (reporting().coversAllGateways() || poller.hasPassed(UNDRAIN_DELAY, start))) {
+                return null;
+            }
+        }
+    }
+
+    private @Nullable String soak() throws IOException, InterruptedException {
+        long start = poller.nanos();
+        for (; ; poll()) {
+            var fault = serviceThat(ServiceAnswers::isFarWorseThanOthers);
+            var absence = absence();
+            if (fault != null || absence != null) {
+                return fault != null ? fault : absence;
+            }
+            long ageMillis = reports.stream()
+                    .mapToLong(each -> each.gateway().getLong("age_ms"))
+                    .max()
+                    .orElse(0);
+            if (poller.hasPassed(options.soak().plusMillis(ageMillis), start)) {
+                fault = serviceThat(ServiceAnswers::hasOnlyFailed);
+                if (fault != null || serviceThat(ServiceAnswers::isInDoubt) == null) {
+                    return fault;
+                }
+                progress.accept("watching for up to " + format(options.healthTimeout())
+                        + " more (--health-timeout), as answers are missing or mostly bad");
+            }
+            if (poller.hasPassed(options.soak().plus(options.healthTimeout()), start)) {
+                // A request that only waits may be a long poll.
+                return serviceThat(each -> each.isInDoubt() && each.own().faults() > 0);
+            }
+        }
+    }
+
+    private void poll() throws IOException, InterruptedException {
+        var reading = poller.next();
+        tally.add(reading);
+        if (reading.require(name).getValue("deadline") != null) {
+            throw new IOException("somebody else has drained it meanwhile");
+        }
+        // A gateway that has just started knows no health yet, and takes no traffic.
+        reports = reading.reportsOf(name).stream()
+                .filter(each -> !cutOffGateways.contains(each.gatewayName())
+                        && !each.health().equals("unknown"))
+                .toList();
+    }
+
+    private DrainProgress reporting() throws IOException {
+        return new DrainProgress(poller.latest().require(name));
+    }
+
+    /// Where and why the Director is out of rotation; null if nowhere.
+    private @Nullable String absence() {
+        return reports.stream()
+                .filter(each -> !each.answers() || !each.isEligible())
+                .map(each -> "it is "
+                        + (each.answers() ? "out of rotation at gateway " + each.gatewayName() : each.describe()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable String serviceThat(Predicate<ServiceAnswers> condition) {
+        return tally.services(name).entrySet().stream()
+                .filter(each -> condition.test(each.getValue()))
+                .map(each -> describe(each.getKey(), each.getValue()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String describe(String service, ServiceAnswers answers) {
+        var own = answers.own();
+        return "its service %s failed %d of %d requests and keeps %d waiting, while the other Directors failed %d of %d"
+                .formatted(
+                        service,
+                        own.faults(),
+                        own.requests(),
+                        own.waiting(),
+                        answers.others().faults(),
+                        answers.others().requests());
+    }
+}
