@@ -72,7 +72,7 @@ meanings:
   cluster_disabled: The route leads to a cluster that an operator has disabled.
   connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
-  director_drained: The gateway has ended the exchange because its Director was drained, was removed, has another address, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.
+  director_drained: The gateway has ended the exchange because its Director was drained, was removed, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.
   director_reset: The Director closed the connection before its response was complete, sent an invalid response, or became unreachable, so that the gateway cut the exchange.
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
@@ -106,7 +106,7 @@ meanings:
   plain_http_on_tls: The client sent plain HTTP to a listener that expects TLS.
   rate_limited: The client exceeded one of the listener's rates for connections, TLS handshakes, requests or datagrams. Only requests get a status; a connection over a rate is closed, and a datagram is not relayed.
   rebalanced: The gateway ended a long-lived stream so that its client opens it again and reaches a Director with less load, or leaves an isolated gateway.
-  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, or a header that the service sets has another value.
+  route_changed: The configuration changed while the exchange was open, and its route now leads to another cluster or service, its Director has another address or port, or a header that the service sets has another value.
   shutting_down: The gateway is stopping, or is handing its sockets to a new process. WebSockets are closed at once, and other exchanges are cut when `gateway.shutdown.drain_timeout` has passed.
   slow_client: The client sent its request body more slowly than `timeouts.body` and `limits.min_body_rate` allow, or left the response unread for longer than `timeouts.read`.
   source_limit: The client's address already has as many connections as `limits.connections_per_source` allows, or as many UDP sessions as `limits.sessions_per_source` allows. Concurrent HTTP/2 requests count like connections.

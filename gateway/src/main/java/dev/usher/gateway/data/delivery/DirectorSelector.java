@@ -43,7 +43,7 @@ public interface DirectorSelector extends CountedRoute {
     /// neither its weight nor its zone speak against it.
     boolean isSelectable(EndpointHealth endpoint);
 
-    /// Whether `endpoint` is of this service, and the cluster still has its Director, at whatever address.
+    /// Whether `endpoint` still belongs to the service, whatever its state.
     boolean contains(EndpointHealth endpoint);
 
     /// Whether a Director still waits for the result of its first health check.

@@ -268,10 +268,15 @@ public final class DirectorRuntimeState {
 
     /// Removes endpoints that `director`, as it is now, no longer has, and returns whether there were any.
     public boolean retainEndpointsOf(Director director) {
-        return endpoints
-                .keySet()
-                .removeIf(address -> !address.host().equals(director.address())
-                        || !Objects.equals(director.services().get(address.service()), address.port()));
+        return endpoints.values().removeIf(endpoint -> {
+            var address = endpoint.address();
+            boolean removed = !address.host().equals(director.address())
+                    || !Objects.equals(director.services().get(address.service()), address.port());
+            if (removed) {
+                endpoint.onRemoved();
+            }
+            return removed;
+        });
     }
 
     /// How its services that are in rotation close syslog connections.

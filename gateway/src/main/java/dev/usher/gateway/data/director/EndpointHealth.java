@@ -64,6 +64,7 @@ public final class EndpointHealth {
 
     private volatile long lastFailureNanos;
     private volatile boolean everFailed;
+    private volatile boolean silentWhenRemoved;
 
     /// Whether a request succeeded since the last comparison began.
     volatile boolean succeeded;
@@ -96,6 +97,15 @@ public final class EndpointHealth {
         return current != null
                 && current.address().equals(address.host)
                 && current.services().getOrDefault(address.service, 0) == address.port;
+    }
+
+    /// Called when its Director no longer has this address, so that health checks stop watching it.
+    void onRemoved() {
+        silentWhenRemoved = director.checkedHealth() == DirectorHealth.SILENT;
+    }
+
+    public boolean wasSilentWhenRemoved() {
+        return silentWhenRemoved;
     }
 
     public DirectorRuntimeState director() {
@@ -281,10 +291,10 @@ public final class EndpointHealth {
     }
 
     /// Ejects nothing while health checks find the whole Director down, or have not checked it yet, unless the
-    /// endpoint [#showsNoCollector].
+    /// endpoint [#showsNoCollector] or is a last resort.
     private boolean eject(@Nullable Ejection expected, Ejection next) {
-        boolean ejected =
-                (director.passesHealthChecks() || showsNoCollector()) && ejection.compareAndSet(expected, next);
+        boolean ejected = (director.passesHealthChecks() || director.isLastResort() || showsNoCollector())
+                && ejection.compareAndSet(expected, next);
         if (ejected) {
             ejectedUntilNanos = next.sinceNanos;
         }

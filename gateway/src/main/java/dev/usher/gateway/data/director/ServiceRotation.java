@@ -140,13 +140,14 @@ public final class ServiceRotation {
     }
 
     private long answeringOrSlow() {
-        long candidates = cluster.candidates();
+        long moved = cluster.withHealth(cluster.candidates(), DirectorHealth.MOVED);
+        long candidates = cluster.candidates() & ~moved;
         long slow = candidates & ~cluster.withHealth(candidates, DirectorHealth.UP);
         long owners = endpoints.selectable(candidates);
         for (long bits = slow; bits != 0; bits &= bits - 1) {
             owners |= endpoints.selectable(Long.lowestOneBit(bits));
         }
-        return owners == 0 ? endpoints.selectable(cluster.lastResorts()) : owners;
+        return owners == 0 ? endpoints.selectable(moved | cluster.lastResorts()) : owners;
     }
 
     private long byWeights(long healthy) {

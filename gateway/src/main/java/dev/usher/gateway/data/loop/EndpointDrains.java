@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
 public final class EndpointDrains {
 
     private enum Reason {
-        UNHEALTHY("cut by the gateway, as the Director has failed its health checks for shutdown.drain_timeout"),
-        MOVED("cut by the gateway, as the Director has had another address or port for shutdown.drain_timeout");
+        UNHEALTHY(
+                RejectionCause.DIRECTOR_DRAINED,
+                "cut by the gateway, as the Director has failed its health checks for shutdown.drain_timeout"),
+        MOVED(RejectionCause.ROUTE_CHANGED, "cut by the gateway, as the Director has another address or port");
 
+        private final RejectionCause cause;
         private final String detail;
 
-        Reason(String detail) {
+        Reason(RejectionCause cause, String detail) {
+            this.cause = cause;
             this.detail = detail;
         }
     }
@@ -54,10 +58,10 @@ public final class EndpointDrains {
             return;
         }
         if (exchange instanceof WebSocketExchange) {
-            exchange.closeInTurn(RejectionCause.DIRECTOR_DRAINED, reconnects::takeTurn);
+            exchange.closeInTurn(reason.cause, reconnects::takeTurn);
         } else if (isOverdue(slot, nowNanos)
                 && (reason == Reason.MOVED ? !onlyWaits(exchange) : mayNeverEnd(exchange))) {
-            exchange.reject(RejectionCause.DIRECTOR_DRAINED, reason.detail);
+            exchange.reject(reason.cause, reason.detail);
         }
     }
 
@@ -69,7 +73,7 @@ public final class EndpointDrains {
             return;
         }
         if (isOverdue(slot, nowNanos)) {
-            relay.abort(RejectionCause.DIRECTOR_DRAINED, reason.detail);
+            relay.abort(reason.cause, reason.detail);
         } else if (routed.cluster().rebalance().closeTcp() && relay.canReconnect(Duration.ZERO)) {
             relay.askToReconnect();
         }
@@ -108,7 +112,8 @@ public final class EndpointDrains {
     }
 
     private boolean isOverdue(InFlightSlot slot, long nowNanos) {
-        return slot.drainedNanos(nowNanos) >= timeout.get().toNanos();
+        return slot.endpoint().wasSilentWhenRemoved()
+                || slot.drainedNanos(nowNanos) >= timeout.get().toNanos();
     }
 
     /// Its Agent would repeat a request that the Director is processing.
@@ -116,11 +121,9 @@ public final class EndpointDrains {
         return exchange.isRequestComplete() && !exchange.responseStarted();
     }
 
-    /// A gRPC call that only streams to its Director has no response that would show it as a stream.
     private static boolean mayNeverEnd(RelayedExchange exchange) {
-        var head = exchange.requestHead();
         return exchange.isStream()
                 || exchange.client().isGrpcStream()
-                || head.isGrpc() && !exchange.isRequestComplete() && !head.hasField("grpc-timeout");
+                || exchange.client().streamsGrpcRequests();
     }
 }

@@ -151,7 +151,7 @@ public final class ServiceDirectorSelector implements DirectorSelector {
         return cluster != null
                 && endpoint.director().cluster().equals(cluster.cluster().name())
                 && endpoint.address().service().equals(exchange.routed().service())
-                && cluster.cluster().director(endpoint.director().name()) != null;
+                && endpoint.belongsTo(cluster.cluster());
     }
 
     @Override

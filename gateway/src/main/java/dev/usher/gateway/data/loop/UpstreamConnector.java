@@ -78,6 +78,11 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
                     service == null ? null : exchange.summary().choice())));
             return;
         }
+        // A fallback comes before a last resort, also for the requests that discover an outage.
+        if (exchange.triedDirectors().any() && (balancing.candidates() & 1L << index) == 0 && exchange.tryFallBack()) {
+            tryNextDirector();
+            return;
+        }
         if (exchange.triedDirectors().any()) {
             exchange.summary().countRetry();
         }
@@ -233,6 +238,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     /// can meet it before the first refusal has come back.
     private boolean mayTryAnother(ConnectFailure connectFailure) {
         return connectFailure.kind() == ConnectFailure.Kind.REFUSED
+                        && connectFailure.cause() == RejectionCause.DIRECTOR_CONNECT_FAILED
                 ? exchange.authenticated().routed().cluster().retries().allowsAny()
                 : clusters.tryWithdrawRetry(exchange);
     }

@@ -58,6 +58,12 @@ class SlownessAndLoadTest {
     }
 
     @Test
+    void anUncheckedAddressOwnsChannelsOnlyIfNobodyElseCan() {
+        assertThat(service("policy: weighted", "MOVED UP").channelOwners()).isEqualTo(0b10);
+        assertThat(service("policy: weighted", "MOVED DOWN").channelOwners()).isEqualTo(0b01);
+    }
+
+    @Test
     void idleSessionsAndOtherServicesAreNoLoad() {
         var service = service("policy: least_requests", "UP UP UP");
         InFlightSlot.acquireIdle(service.endpoints().endpoint(0));

@@ -64,8 +64,10 @@ final class DirectorHealthMonitor implements ProbeListener {
     DirectorHealthMonitor replaceCheck(HealthCheckTargetAndSchedule newCheck, boolean servicesMoved) {
         stopChecks();
         if (servicesMoved && !check.hasSameTarget(newCheck) && director.passesHealthChecks()) {
+            // What a silent address has not confirmed must be sent again, so that Director stops passing its checks.
+            boolean silent = director.checkedHealth() == DirectorHealth.SILENT;
             director.updateHealthCheckStatus(new HealthStatus(
-                    DirectorHealth.MOVED,
+                    silent ? DirectorHealth.UNKNOWN : DirectorHealth.MOVED,
                     "not checked yet at " + newCheck.hostAndPort(),
                     dependencies.ticker().nanos()));
         }
@@ -190,6 +192,9 @@ final class DirectorHealthMonitor implements ProbeListener {
         updateLastResort(result);
         if (next == DirectorHealth.DOWN && outage(result) != DirectorOutage.FAILED_CHECKS) {
             director.setLastResort(false);
+            if (!changed) {
+                onUnansweredWhileDown(result);
+            }
         }
         if (changed) {
             report(health.name().toLowerCase(Locale.ROOT), next == DirectorHealth.UP, reason(result, check));

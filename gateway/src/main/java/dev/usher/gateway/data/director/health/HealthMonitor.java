@@ -1,9 +1,9 @@
 package dev.usher.gateway.data.director.health;
 
-import dev.usher.foundation.probe.ProbeTarget;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
     private volatile List<ClusterRotationReader> rotations = List.of();
     private volatile Set<DirectorRuntimeState> leaving = Set.of();
     private volatile boolean wasReady;
+    private ConfigurationSnapshot applied = ConfigurationSnapshot.EMPTY;
 
     /// @param onChange called when the health of a Director or of one of its endpoints has changed; must not block
     /// @param timers schedules the next checks; the checks themselves block only threads of their own
@@ -78,25 +80,24 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
         this.dependencies = dependencies;
     }
 
-    /// Gives the Directors of a renamed cluster the health that they had under its former name. Subscribe it to
+    /// Lets a new or renamed cluster begin with the Directors that are known to be healthy. Subscribe it to
     /// [dev.usher.gateway.core.snapshot.SnapshotHolder#beforePublished], so that no request finds them unchecked.
     public synchronized void carryHealthOver(ConfigurationSnapshot next) {
-        var known = new HashMap<ProbeTarget, HealthStatus>();
-        monitors.forEach((state, monitor) -> {
-            if (next.cluster(state.cluster()) == null) {
-                known.put(monitor.check().target(), state.healthCheckStatus());
-            }
-        });
-        if (known.isEmpty()) {
+        record Collector(String address, Map<ServiceName, Integer> services) {}
+        if (applied.clusters().keySet().containsAll(next.clusters().keySet())) {
             return;
         }
-        for (var cluster : next.clusters().values()) {
-            for (var director : cluster.directors()) {
-                var state = directorStates.of(director);
-                var check = HealthCheckTargetAndSchedule.checkFor(cluster, director, dependencies.clientCertificate());
-                if (check != null && !monitors.containsKey(state)) {
-                    state.updateHealthCheckStatus(known.getOrDefault(check.target(), HealthStatus.NOT_CHECKED));
-                }
+        var healthy = new HashMap<Collector, HealthStatus>();
+        for (var director : applied.directors()) {
+            var status = directorStates.of(director).healthStatus();
+            if (status.health() == DirectorHealth.UP) {
+                healthy.put(new Collector(director.address(), director.services()), status);
+            }
+        }
+        for (var director : next.directors()) {
+            var known = healthy.get(new Collector(director.address(), director.services()));
+            if (known != null && applied.cluster(director.cluster()) == null) {
+                directorStates.of(director).updateHealthCheckStatus(known);
             }
         }
     }
@@ -132,6 +133,7 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
             }
         }
         rotations = readers;
+        applied = snapshot;
     }
 
     /// To be called at each reload, as ejected ports are checked by the protocol that listeners use for them.

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.InFlightSlot;
 import dev.usher.gateway.data.director.DirectorOutage;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
+import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
@@ -251,9 +252,17 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void onDirectorsChanged() {
-        if (director != null && !callbacks.directors().contains(director.slot.endpoint())) {
+        if (director != null && !isOnRoute(director.slot.endpoint())) {
             abort(RejectionCause.ROUTE_CHANGED);
         }
+    }
+
+    /// A Director's former address counts too, as it is drained.
+    private boolean isOnRoute(EndpointHealth endpoint) {
+        var routed = callbacks.directors().routed();
+        return endpoint.director().cluster().equals(routed.cluster().name())
+                && endpoint.address().service().equals(routed.service())
+                && routed.cluster().director(endpoint.director().name()) != null;
     }
 
     @Override

@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CollectorRestartIT {
 
     private static final String HTTP = "protocol: http, timeouts: {body: 5m}";
+    private static final String WITH_FALLBACK =
+            "target: {cluster: eu-west, service: http, fallback: {cluster: spare, service: http}}";
     private static final String HALF_UPLOAD = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 4\r\n\r\nab";
     private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
     private static final String OK = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
@@ -84,7 +86,7 @@ class CollectorRestartIT {
                     .data(1, GRPC_MESSAGE, true);
             try (var director = RawHttp2Connection.accept(server)) {
                 director.nextRequest();
-                client.request(3, "POST", "/s/Stream", false, "content-type: application/grpc")
+                client.request(3, "POST", "/s/Stream", false, "content-type: application/grpc", "grpc-timeout: 1H")
                         .data(3, GRPC_MESSAGE, false);
                 director.awaitFrame(Http2FrameTypes.HEADERS);
 
@@ -197,9 +199,8 @@ class CollectorRestartIT {
 
     @Test
     void aFallbackComesBeforeADirectorThatAnswersBadly() throws IOException {
-        var listener = "target: {cluster: eu-west, service: http, fallback: {cluster: spare, service: http}}";
         try (var gateway = collectors
-                .options(listener, onlyA("eu-west"), pool("spare", "", collectors.directorB()))
+                .options(WITH_FALLBACK, onlyA("eu-west"), pool("spare", "", collectors.directorB()))
                 .start()) {
             collectors.stop(Stop.ANSWERS_503, gateway);
 
@@ -213,7 +214,10 @@ class CollectorRestartIT {
         try (var gateway = collectors.options(HTTP, onlyA("eu-west")).start()) {
             collectors.checkStatus = 0;
             var next = renames
-                    ? collectors.options("target: {cluster: renamed, service: http}", onlyA("renamed"))
+                    ? collectors.options(
+                            "target: {cluster: renamed, service: http}",
+                            onlyA("eu-west"),
+                            onlyA("renamed").replace("name: a,", "name: c,").replace("check: http", "check: http, path: /new"))
                     : collectors.options(HTTP, onlyA("eu-west").replace("service: health", "port: " + b.port()));
 
             gateway.publish(_ -> next.snapshot(TestGateway.LISTENER));
@@ -239,7 +243,38 @@ class CollectorRestartIT {
             answerUpload(client.send("cd"), director);
             assertServedBy(b, gateway);
             collectors.passDrainTimeout(gateway);
-            assertThat(endless.reply().code()).isEqualTo("director_drained");
+            assertThat(endless.reply().code()).isEqualTo("route_changed");
+        }
+    }
+
+    @Test
+    void aFormerAddressThatWasSilentIsLeftAtOnce() throws IOException {
+        try (var gateway = collectors.options("protocol: tcp", onlyA("eu-west")).start();
+                var device = Sockets.connect(gateway.port());
+                var _ = a.accept()) {
+            gateway.setHealth("a", DirectorHealth.SILENT);
+            var next = collectors.options("protocol: tcp", pool("eu-west", "", collectors.directorA(b.port())));
+
+            gateway.publish(_ -> next.snapshot(TestGateway.LISTENER));
+
+            Sockets.expectReset(device);
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.ROUTE_CHANGED);
+        }
+    }
+
+    @Test
+    void aRequestThatMeetsAClosedPortPrefersTheFallbackToo() throws IOException {
+        var closed = collectors
+                .directorB()
+                .replace("name: b", "name: closed")
+                .replace("http: " + b.port(), "http: " + ConnectionFaults.closedPort());
+        var first = pool("eu-west", "", collectors.directorA(a.port()), closed);
+        try (var gateway = collectors
+                .options(WITH_FALLBACK, first, pool("spare", "", collectors.directorB()))
+                .start()) {
+            collectors.stop(Stop.ANSWERS_503, gateway);
+
+            assertServedBy(b, gateway);
         }
     }
 

@@ -73,6 +73,15 @@ class LastResortRuleTest {
     }
 
     @Test
+    void neitherIsOneWhoseServiceRefusesConnections() {
+        goDown(Cause.BAD_STATUS);
+
+        rotation.endpoints().endpoint(0).ejectUnreachable("refused", time.nanos());
+
+        assertThat(rotation.channelOwners()).isZero();
+    }
+
+    @Test
     void neitherIsOneThatWasNeverHealthy() {
         failThreeTimes(Cause.BAD_STATUS);
 

@@ -242,7 +242,7 @@ class ByteRelayIT {
             gateway.passSilence(Duration.ofSeconds(30));
 
             expectReset(device);
-            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.DIRECTOR_DRAINED);
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.ROUTE_CHANGED);
         }
     }
 

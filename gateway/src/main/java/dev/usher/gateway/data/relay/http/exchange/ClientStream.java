@@ -69,6 +69,11 @@ public interface ClientStream extends BodySink, RelaySink {
         return false;
     }
 
+    /// Whether it is a gRPC call whose request has stayed open after a whole message.
+    default boolean streamsGrpcRequests() {
+        return false;
+    }
+
     /// Why the complete response counts as a failure of its Director; null if it does not.
     ///
     /// @param usual the same by the rule for ordinary requests

@@ -445,6 +445,11 @@ final class Http2ClientStream extends Http2Stream implements ClientStream {
     }
 
     @Override
+    public boolean streamsGrpcRequests() {
+        return !remoteEnded() && GrpcMessagePosition.messages(grpcRequestPosition) > 0;
+    }
+
+    @Override
     public boolean isWithinGrpcMessage() {
         return !GrpcMessagePosition.atBoundary(grpcPosition);
     }
