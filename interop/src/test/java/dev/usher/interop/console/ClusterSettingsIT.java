@@ -387,7 +387,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.field("Move to").selectOption("declared");
         api().patch(path, "{\"port\": 9000}");
         form.click("Move 2 Devices");
-        form.assertShows("The assignment steers no traffic to declared");
+        form.assertShows("Traffic will not move to declared");
         form.assertShows("Its 3 Directors become standalone");
         assertThat(form.button("Cancel")).isFocused();
         form.assertAccessibleAndFitsAPhone();

@@ -51,7 +51,9 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
         checkStrength(leaf, mistakes);
         checkOrder(chain, now, mistakes);
         if (!Signatures.isKeyPair(key, leaf.getPublicKey())) {
-            mistakes.add(new Mistake("private_key", "of another certificate (expected: the one that belongs to it)"));
+            mistakes.add(new Mistake(
+                    "private_key",
+                    "this key does not belong to the certificate (expected: the certificate's own key)"));
         }
         if (caCertificates.size() > 1) {
             mistakes.add(new Mistake("ca", caCertificates.size() + " certificates (expected: one)"));

@@ -152,7 +152,7 @@ class SidecarSettingsTest {
                         mesh -> assertThat(mesh.keys().chain()).isEqualTo(keys.chain()));
         assertThatThrownBy(() -> parse(withTls(keys, other, "")))
                 .hasMessageContaining(
-                        "cluster.tls.private_key: of another certificate (expected: the one that belongs");
+                        "cluster.tls.private_key: this key does not belong to the certificate (expected: the");
         assertThatThrownBy(() -> parse(MINIMAL.replace("quickstart", "quickstart\n  tls: {enabled: true}")))
                 .hasMessageContaining("cluster.tls.certificate: missing")
                 .hasMessageContaining("cluster.tls.private_key: missing");

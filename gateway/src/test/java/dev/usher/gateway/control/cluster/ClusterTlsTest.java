@@ -58,8 +58,8 @@ class ClusterTlsTest {
     void thePrivateKeyMustMatchTheCertificate() {
         assertThat(refused(create(tls(keys, TestMeshAuthority.selfSigned("CN=other", "EC")))))
                 .containsExactly(
-                        "/tls/private_key certificate_refused: tls.private_key: of another certificate (expected: the one"
-                                + " that belongs to it)");
+                        "/tls/private_key certificate_refused: tls.private_key: this key does not belong to the"
+                                + " certificate (expected: the certificate's own key)");
     }
 
     @Test

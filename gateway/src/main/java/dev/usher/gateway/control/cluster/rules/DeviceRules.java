@@ -72,12 +72,12 @@ public final class DeviceRules {
         if (!routed || after.address() == null) {
             var reason = routed
                     ? "a Device without an address matches no route"
-                    : "no route of this gateway matches device_cluster: " + cluster;
+                    : "no route of this gateway uses the assignment (device_cluster: " + cluster + ")";
             var direction = after.cluster() == null ? "away from " : "to ";
             violations.addWarning(
                     "cluster",
                     Code.TRAFFIC_NOT_STEERED,
-                    "The assignment steers no traffic " + direction + cluster + ", as " + reason);
+                    "Traffic will not move " + direction + cluster + ", because " + reason);
         }
     }
 
