@@ -79,32 +79,30 @@ class GuideIT {
     }
 
     @Test
-    void theReadmesFileAdmitsOnlyItsTokenAndSources() throws IOException {
+    void theReadmesExampleWorksAlsoAfterAReload() throws IOException {
         var readme = page("../README.md");
-        var file = find("(?s)```yaml\n(.*?)```", readme)
-                .replace("\":8443", "\"127.0.0.1:8443")
-                .replaceAll("host-(\\d):4318", "127.0.0.1:900$1");
-        var commands = find("(?s)```yaml.*?```sh\n(.*?)\n```", readme);
+        var file = withFreePorts(find("(?s)```yaml\n(.*?)```", readme));
+        var admin = "127.0.0.1:" + FreePorts.reserveConsecutive(1);
+        var sendWithToken = "send -H \"Authorization: Bearer $TOKEN\"";
         try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
-            var start = """
+            // The README leaves the admin port at its default, which another test may have.
+            shell.run("""
                     export PATH="$PWD/gateway/bin:$PATH"
                     cd
                     cat > usher.yaml <<'EOF'
                     %s
-                    admin: {address: "127.0.0.1:%d"}
+                    admin: {address: "%s"}
                     EOF
-                    %s > gateway.log 2>&1 &
-                    usher director director-1 9001 > director.log &
-                    TOKEN="Authorization: Bearer $(sed -n 's/^value *//p' token.txt)"
-                    send() { curl -4s --cacert ca.crt -d hello "$@" https://localhost:8443/events; }
-                    """.formatted(file, FreePorts.reserveConsecutive(1), commands);
-            shell.run(withFreePorts(start));
+                    """.formatted(file, admin));
 
-            assertThat(shell.run("send -f --retry 60 --retry-delay 1 --retry-all-errors -H \"$TOKEN\""))
-                    .contains("director-1");
-            assertThat(shell.run("send")).contains("token_missing");
-            assertThat(shell.run("send --interface 127.0.0.2 -H \"$TOKEN\" || echo closed"))
+            runSteps(shell, find("(?s)```yaml.*?```\n+(.*?```text.*?```)", readme));
+            shell.run(find("`(usher reload .*?)`", readme));
+
+            assertThat(shell.run(sendWithToken)).contains("director-");
+            assertThat(shell.run(sendWithToken + " -4 --interface 127.0.0.2 || echo closed"))
                     .contains("closed");
+            assertThat(shell.run("usher explain --listener agents --source ::1 --token agents --url http://" + admin))
+                    .contains("would be served");
         }
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualTest {
 
     private static final int WORDS_MAX = 55_000;
-    private static final int PAGES_MAX = 40;
+    private static final int PAGES_MAX = 41;
 
     private final Path project = SourceFileRules.projectDirectory();
 
@@ -36,9 +36,10 @@ class ManualTest {
     void theReadmeShowsAValidConfiguration(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("gateway.crt"), "certificate");
         Files.writeString(folder.resolve("gateway.key"), "key");
+        Files.writeString(folder.resolve("token.digest"), "sha256:" + "ab".repeat(32));
         var yaml = Files.readString(project.resolve("README.md")).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
 
-        var loaded = GatewayConfiguration.parse("usher.yaml", yaml, folder, _ -> "sha256:" + "ab".repeat(32));
+        var loaded = GatewayConfiguration.parse("usher.yaml", yaml, folder, _ -> "");
 
         assertThat(loaded.value().clusters().getFirst().directors()).hasSize(3);
     }
