@@ -57,7 +57,7 @@ final class DrainCommand extends ApiCommand {
         if (format == Format.TABLE && !new DrainProgress(response).isDrained()) {
             print(response, this::sentence);
         }
-        var last = new DrainWait(this, director).await(response, timeout, _ -> {});
+        var last = new DrainWait(this, director).await(response, timeout);
         int code = print(last.response(), this::sentence);
         if (!last.advice().isEmpty()) {
             note(last.advice());

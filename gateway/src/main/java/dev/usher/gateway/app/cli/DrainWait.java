@@ -5,7 +5,6 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /// Waits until a drained Director has nothing in flight at the gateways that report.
 record DrainWait(ApiCommand command, String director) {
@@ -17,10 +16,8 @@ record DrainWait(ApiCommand command, String director) {
     private static final Duration GRACE = Duration.ofSeconds(12);
 
     /// @param timeout that of the drain
-    /// @param onPoll gets each further response that does not end the wait
     /// @throws IOException if somebody ends the drain, or if exchanges outlast its deadline
-    DrainProgress await(JsonObject drainResponse, Duration timeout, Consumer<DrainProgress> onPoll)
-            throws IOException, InterruptedException {
+    DrainProgress await(JsonObject drainResponse, Duration timeout) throws IOException, InterruptedException {
         var ticker = command.context().ticker();
         long start = ticker.nanos();
         var progress = new DrainProgress(drainResponse);
@@ -35,9 +32,6 @@ record DrainWait(ApiCommand command, String director) {
             if (!progress.isInForce()) {
                 throw new IOException(escapeLine(director + " is "
                         + progress.response().getString("state") + ": somebody else ended the drain."));
-            }
-            if (!progress.isDrained()) {
-                onPoll.accept(progress);
             }
         }
         return progress;
