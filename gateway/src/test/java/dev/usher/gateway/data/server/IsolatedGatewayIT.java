@@ -3,6 +3,7 @@ package dev.usher.gateway.data.server;
 import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.loop.IsolationSchedule;
@@ -97,13 +98,14 @@ class IsolatedGatewayIT {
                 isolate(gateway);
 
                 assertThat(Sockets.readToEnd(device)).isEmpty();
-                // With a spool, a Device may ignore the half-close.
-                passSeconds(gateway, setting.startsWith("spool") ? 3 : 0);
+                // A Device may ignore the half-close.
+                passSeconds(gateway, 3);
                 Sockets.write(device, "<13>b\n");
             }
             passSeconds(gateway, 2);
             gateway.setHealth("a", DirectorHealth.UP);
             assertThat(collector.await(2)).containsExactly("<13>a", "<13>b");
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.REBALANCED);
         }
     }
 

@@ -180,6 +180,9 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     @Override
     public void onInputEnd() {
         deviceEnded = true;
+        if (sentAway) {
+            summary.setCause(RejectionCause.REBALANCED, "the gateway is isolated");
+        }
         onFramed();
     }
 
@@ -431,15 +434,12 @@ public final class SyslogRelay implements TcpRelay, BacklogOwner {
     }
 
     /// Its messages wait as long as on an open connection. A reset loses what is unread, so a Device that ignores the
-    /// half-close stays if it has a spool or is paused.
+    /// half-close stays.
     @Override
     public void sendAway() {
         callbacks.wake();
         sentAway |= input == Input.OPEN;
         device.endTcpOutput();
-        if (spool == null && !device.isPaused()) {
-            askDeviceToClose(RejectionCause.REBALANCED, "the gateway is isolated");
-        }
     }
 
     @Override
