@@ -91,6 +91,25 @@ class ForeignHealthChecksIT {
     }
 
     @Test
+    void aRejectedPartOfATraceExportIsAFailureOfItsDirector() throws IOException {
+        var oneSpan = "\0\0\0\0\30\n\26\22\24\22\22\n\20" + "t".repeat(16);
+        try (var gateway = options.balancing("policy: consistent_hash, hash_on: trace_id")
+                        .start();
+                var client = RawHttp2Connection.connect(gateway.port())) {
+            client.request(1, "POST", EXPORT.replace("logs.v1.Logs", "trace.v1.Trace"), false, GRPC)
+                    .data(1, oneSpan, true);
+            try (var director = RawHttp2Connection.accept(collector)) {
+                director.response(1);
+                director.respond(1, 200, true, GRPC, "grpc-status: 12");
+
+                client.response(1);
+                gateway.awaitPeriodicRun();
+                assertThat(gateway.directorState("a").failures()).isOne();
+            }
+        }
+    }
+
+    @Test
     void theManualsSetUpPassesTheCheckOfAnAlbWhileTheGatewayIsReadyAndAdmitsOnlyAgents() throws Exception {
         var token = "authorization: Bearer good";
         var agent = "x-forwarded-for: 192.0.2.1";

@@ -1,9 +1,11 @@
 package dev.usher.gateway.data.relay.http.exchange;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.relay.http.message.HealthRequests;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the health checks of other load balancers from data that was not delivered. *Stateless.*
@@ -20,9 +22,10 @@ final class FailedHealthChecks {
             return false;
         }
         if (head.isGrpc) {
-            // The gateway refuses a call at its head, which does not say whether data follows.
-            boolean answered = summary.completed && request.complete();
-            return head.isHealthCall() || (answered && summary.token() == null && summary.bytesIn <= EMPTY_CALL_BYTES);
+            // No bytes are counted for a call that is refused at its head, or that the gateway sends itself.
+            boolean empty = summary.completed && request.complete() && summary.bytesIn == EMPTY_CALL_BYTES;
+            var status = GrpcStatus.of(Objects.requireNonNullElse(summary.grpcStatus(), 0));
+            return head.isHealthCall() || (empty && summary.token() == null && status == GrpcStatus.UNIMPLEMENTED);
         }
         boolean ofProxy = summary.source.equals(proxy) && summary.cause != RejectionCause.BAD_REQUEST;
         return !summary.announcesData() && (ofProxy || HealthRequests.namesHealth(head, head.pathStart, head.pathEnd));
