@@ -18,12 +18,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Confined to one event loop.*
 public final class DirectorSessions {
-    private static final Set<ExclusionReason> OUT_OF_ROTATION = EnumSet.of(
-            ExclusionReason.DISABLED,
-            ExclusionReason.DRAINING,
-            ExclusionReason.WITHDRAWN,
-            ExclusionReason.UNHEALTHY,
-            ExclusionReason.EJECTED);
+    private static final Set<ExclusionReason> TAKEN_OUT =
+            EnumSet.of(ExclusionReason.DISABLED, ExclusionReason.DRAINING, ExclusionReason.WITHDRAWN);
+    private static final Set<ExclusionReason> FAILING = EnumSet.of(ExclusionReason.UNHEALTHY, ExclusionReason.EJECTED);
 
     /// No more than the current Directors have.
     private List<EndpointPools> ports = List.of();
@@ -54,15 +51,16 @@ public final class DirectorSessions {
     }
 
     /// The Director for the first attempt of a request. One that has left the rotation still gets the last request of
-    /// an open session, which any other would refuse.
-    int directorFor(ServicePools service, DirectorChoice choice) {
+    /// an open session, which any other would refuse. A failing one gets no request that has a credential.
+    int directorFor(HttpHead request, ServicePools service, DirectorChoice choice) {
         long owners = directorsOf(service);
         if (Long.bitCount(owners) != 1) {
             return choice.picked();
         }
         int owner = Long.numberOfTrailingZeros(owners);
-        if (!OUT_OF_ROTATION.contains(choice.reason(owner))
-                || !service.poolsOf(owner).hasOpenSession(this)) {
+        var reason = choice.reason(owner);
+        boolean getsLast = TAKEN_OUT.contains(reason) || (FAILING.contains(reason) && !request.hasAuthorization());
+        if (!getsLast || !service.poolsOf(owner).hasOpenSession(this)) {
             return choice.picked();
         }
         endAfterNextResponse();

@@ -156,7 +156,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         exchange.summary().setChoice(choice);
         return sessions == null || owner != null || tried.any()
                 ? choice.picked()
-                : sessions.directorFor(service, choice);
+                : sessions.directorFor(request, service, choice);
     }
 
     /// The requests that discover an outage go to the fallback before its switch is active.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ReceivedResponse;
@@ -107,6 +108,24 @@ class ConnectionAuthenticationIT {
             assertThat(last.field("connection")).isEqualTo("close");
             client.halfClose();
             await("the drain ends", () -> gateway.endedDrains() == 1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, b", "false, a"})
+    void anUnhealthyDirectorGetsOnlyARequestThatNeedsItsSession(boolean hasCredential, String expected)
+            throws IOException {
+        try (var gateway = options(director("a"), director("b")).start();
+                var client = RawClient.connect(gateway.port())) {
+            gateway.setHealth("b", DirectorHealth.DOWN);
+            authenticate(client, "Kerberos a");
+            gateway.setHealth("b", DirectorHealth.UP);
+            gateway.setHealth("a", DirectorHealth.DOWN);
+
+            var answer = hasCredential ? authenticate(client, "Kerberos b") : client.post("/", "event");
+
+            assertThat(answer.body()).isEqualTo("Kerberos " + expected);
+            assertThat(directors.getLast().connections()).hasSize(hasCredential ? 1 : 0);
         }
     }
 
