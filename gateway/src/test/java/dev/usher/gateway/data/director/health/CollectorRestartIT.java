@@ -217,7 +217,9 @@ class CollectorRestartIT {
                     ? collectors.options(
                             "target: {cluster: renamed, service: http}",
                             onlyA("eu-west"),
-                            onlyA("renamed").replace("name: a,", "name: c,").replace("check: http", "check: http, path: /new"))
+                            onlyA("renamed")
+                                    .replace("name: a,", "name: c,")
+                                    .replace("check: http", "check: http, path: /new"))
                     : collectors.options(HTTP, onlyA("eu-west").replace("service: health", "port: " + b.port()));
 
             gateway.publish(_ -> next.snapshot(TestGateway.LISTENER));
