@@ -56,7 +56,8 @@ class RolloutRunSetupsIT {
                         folder.resolve("gateway.log"), List.of("-Xmx192m"), Usher.class, start.split(" ", -1))) {
             Eventually.holds("the gateway is ready", Duration.ofMinutes(2), api::ready);
             var words = Stream.concat(
-                    Stream.of(("rollout run main --soak 0s -o json --url " + api.url() + " -- sh -c").split(" ", -1)),
+                    Stream.of(("rollout run collectors --soak 0s -o json --url " + api.url() + " -- sh -c")
+                            .split(" ", -1)),
                     Stream.of(
                             "printf '<%s>' $USHER_DIRECTOR $USHER_DIRECTOR_ADDRESS \"$@\"",
                             "sh", "ops@{address}", file, "--", "--help", "-o", "", "a b;$HOME", "{other}"));
@@ -70,7 +71,7 @@ class RolloutRunSetupsIT {
                 assertThat(command.exitCode(120)).as(command.output()).isZero();
                 assertThat(command.output())
                         .contains(
-                                "<main-localhost-%d><localhost><ops@localhost><%s><--><--help><-o><><a b;$HOME><{other}>"
+                                "<collectors-localhost-%d><localhost><ops@localhost><%s><--><--help><-o><><a b;$HOME><{other}>"
                                         .formatted(first.port, file),
                                 "<ops@127.0.0.1>");
                 assertThat(new JsonObject(Files.readString(json)).getString("state"))

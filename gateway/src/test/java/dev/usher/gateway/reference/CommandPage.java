@@ -99,6 +99,10 @@ record CommandPage(SurfaceList results, PageNotes notes) {
     }
 
     private static String synopsis(CommandSpec command) {
+        var custom = command.usageMessage().customSynopsis();
+        if (custom.length > 0) {
+            return custom[0];
+        }
         var words = new ArrayList<>(List.of(command.qualifiedName()));
         for (var parameter : command.positionalParameters()) {
             var label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");

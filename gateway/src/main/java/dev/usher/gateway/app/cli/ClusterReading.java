@@ -148,7 +148,8 @@ record ClusterReading(JsonObject cluster, List<JsonObject> directors) {
                     .filter(each -> each.answers() && each.figures.getBoolean("eligible"))
                     .count();
             if (own.answers() && others < required) {
-                return "without it %d of %d Directors would serve at gateway %s (expected: at least %d, as neither the last Director nor the majority is taken out)"
+                return ("without it %d of %d Directors would serve at gateway %s (expected: at least %d,"
+                                + " as neither the last Director nor the majority is taken out)")
                         .formatted(others, enabled, own.gatewayName(), required);
             }
         }

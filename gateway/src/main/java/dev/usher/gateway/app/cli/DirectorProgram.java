@@ -43,12 +43,13 @@ record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
                 .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }
 
-    /// The words as one would type them in a shell.
+    /// The words as one would type them in a shell, on one line.
     static String quote(List<String> words) {
         return words.stream()
                 .map(word -> word.replaceAll("\\{(name|address)}", "x").matches("[\\w@%+=:,./-]+")
                         ? word
                         : "'" + word.replace("'", "'\\''") + "'")
+                .map(word -> word.replace("\n", "'$'\\n''").replace("\t", "'$'\\t''"))
                 .collect(Collectors.joining(" "));
     }
 
@@ -87,6 +88,8 @@ record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
         }
         var _ = copier.join(END_WAIT);
         if (process.exitValue() != 0) {
+            // Ctrl-C can end the program before this process has noticed it.
+            sleeper.sleep(SIGNAL_CHECK_INTERVAL);
             throw new IOException(words.getFirst() + " ended with exit code " + process.exitValue() + " (expected: 0)");
         }
     }

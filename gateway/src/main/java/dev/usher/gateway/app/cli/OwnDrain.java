@@ -12,7 +12,7 @@ import java.time.Instant;
 record OwnDrain(AdminApiClient client, String director, Instant deadline, boolean unsaved) {
 
     static final String FOREIGN =
-            "it is drained already (expected: in rotation, as this command ends only its own drains)";
+            "it is drained already (expected: usher undrain first, as this run ends only the drains that it began)";
 
     static OwnDrain begin(AdminApiClient client, String director, Duration timeout) throws IOException {
         var response =

@@ -140,7 +140,7 @@ final class RollingRunReport {
                     + " are done.");
         } else {
             lines.add("Stopped at " + result.getString("stopped_at") + ": " + result.getString("reason"));
-            lines.add("To go on:");
+            lines.add("To go on, after any repair:");
             commands.forEach(command -> lines.add("  " + command));
         }
         return table + "\n"

@@ -30,8 +30,8 @@ class RolloutRunRulesTest {
 
     @Test
     void advisedCommandsCanBePastedIntoAShell() {
-        assertThat(DirectorProgram.quote(List.of("ops@{address}", "it's $x", "", "{a,b}")))
-                .isEqualTo("ops@{address} 'it'\\''s $x' '' '{a,b}'");
+        assertThat(DirectorProgram.quote(List.of("ops@{address}", "it's $x", "", "{a,b}", "a\nb")))
+                .isEqualTo("ops@{address} 'it'\\''s $x' '' '{a,b}' 'a'$'\\n''b'");
     }
 
     @ParameterizedTest
