@@ -46,7 +46,8 @@ class OneWayTest {
     @Test
     void onlyOneFunctionChoosesADirector() {
         assertThat(callers(ServiceRotation.class, "startChoice"))
-                .containsOnly("DirectorPicker.choose", "ClusterRotationReader.read");
+                .containsOnly("DirectorPicker.chooseAmong", "ClusterRotationReader.read");
+        assertThat(callers(DirectorPicker.class, "chooseAmong")).containsOnly("DirectorPicker.choose");
         assertThat(callers(DirectorChoice.class, "setPicked|exclude.*|prefer"))
                 .isNotEmpty()
                 .allMatch(caller -> caller.startsWith("DirectorPicker.") || caller.startsWith("ServiceRotation."));

@@ -70,7 +70,7 @@ class DirectorRuntimeStateTest {
     @EnumSource(
             value = DirectorHealth.class,
             mode = Mode.EXCLUDE,
-            names = {"UP", "SLOW", "SILENT"})
+            names = {"UP", "SLOW", "SILENT", "MOVED"})
     void liveTrafficDoesNotOverruleHealthChecks(DirectorHealth health) {
         var status = new HealthStatus(health, "checked", 5);
         state.updateHealthCheckStatus(status);
