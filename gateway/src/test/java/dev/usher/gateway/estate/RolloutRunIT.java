@@ -11,6 +11,7 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ class RolloutRunIT {
     @BeforeAll
     void start(@TempDir Path folder) {
         var yaml = new StringBuilder("clusters:\n");
-        for (var name : List.of("exit", "broken", "held", "cut", "taken", "signal", "last", "crash")) {
+        for (var name : List.of("exit", "broken", "held", "cut", "taken", "signal", "last", "crash", "single")) {
             yaml.append(pool(name, 2, CHECKS));
         }
         for (var name : List.of("four", "foreign", "half")) {
@@ -190,6 +191,27 @@ class RolloutRunIT {
             run.endProgram(1);
 
             assertThat(run.awaitExit(1)).contains("1 were cut");
+        }
+    }
+
+    @Test
+    void aSingleDrainReportsItsCutsToo() throws IOException {
+        try (var _ = holdRequestAtFirst("single")) {
+            var output = new StringWriter();
+
+            int code = Usher.execute(
+                    ScriptedRolloutRun.context(
+                            gateway().commandEnvironment(),
+                            output,
+                            Usher.systemContext().sleeper()),
+                    "drain",
+                    "single-1",
+                    "--timeout",
+                    "1s",
+                    "--wait");
+
+            assertThat(code).isZero();
+            assertThat(output.toString()).contains("Cut at the deadline: 1");
         }
     }
 

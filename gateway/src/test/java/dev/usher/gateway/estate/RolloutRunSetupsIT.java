@@ -126,6 +126,35 @@ class RolloutRunSetupsIT {
         }
     }
 
+    @Test
+    @Tag("soak")
+    @Tag("rollouts")
+    void anIncidentAtAGatewayThatCannotReportStopsTheRun() throws IOException, SQLException {
+        try (var server = TestPostgresql.start()) {
+            var store = TestPostgresql.url(server.createDatabase());
+            // Only its file is needed.
+            gateway("busy", listener, store).close();
+            var file = folder.resolve("busy/gateway.yaml").toString();
+            try (var _ = Release.V0_5_0.start(folder.resolve("busy/log"), List.of("-Xmx256m"), "gateway", file);
+                    var idle = gateway("idle", ports.findFree(), store).awaitReady();
+                    var posts = new SteadyPosts(listener)) {
+                Eventually.holds("the released gateway serves", LIMIT, () -> posts.statuses.contains(200));
+                breakTheFirst(idle);
+            }
+        }
+    }
+
+    private void breakTheFirst(GatewayProcess asked) throws IOException {
+        try (var run = new ScriptedRolloutRun(asked.commandEnvironment(), "main --soak 0s --drain-timeout 2s")) {
+            run.awaitProgram();
+            first.status = 500;
+            run.endProgram(0);
+
+            assertThat(run.awaitExit(1))
+                    .contains("Stopped at main-1: gateway busy has an incident", "main-2 not_started");
+        }
+    }
+
     private void restartOneAndBreakTheOther(GatewayProcess idle, GatewayProcess busy) throws IOException {
         try (var request = first.holdRequest(listener, second);
                 var posts = new SteadyPosts(listener);

@@ -45,16 +45,22 @@ final class ScriptedRolloutRun implements AutoCloseable {
                         Stream.of("--", "bash", "-c", SCRIPT, "" + server.getLocalPort(), "{name}", "{address}"))
                 .toArray(String[]::new);
         var system = Usher.systemContext();
-        var terminal = Terminal.piped("", new PrintWriter(output), new PrintWriter(output));
         CommandEnvironment.Sleeper sleeper = time -> {
             system.sleeper().sleep(time);
             if (interrupted) {
                 throw new InterruptedException();
             }
         };
-        var context =
-                new CommandEnvironment(terminal, environment, system.ticker(), sleeper, system.zone(), system.random());
+        var context = context(environment, output, sleeper);
         thread = Thread.ofPlatform().daemon().start(() -> exitCode.complete(Usher.execute(context, words)));
+    }
+
+    /// Both streams of the command go to `output`.
+    static CommandEnvironment context(
+            Map<String, String> environment, StringWriter output, CommandEnvironment.Sleeper sleeper) {
+        var system = Usher.systemContext();
+        var terminal = Terminal.piped("", new PrintWriter(output), new PrintWriter(output));
+        return new CommandEnvironment(terminal, environment, system.ticker(), sleeper, system.zone(), system.random());
     }
 
     /// Waits until the program runs, and returns the Director's name and address.

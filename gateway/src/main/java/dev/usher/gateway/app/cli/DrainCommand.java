@@ -49,6 +49,7 @@ final class DrainCommand extends ApiCommand {
         var client = apiClient();
         var path = "/directors/" + director;
         var body = new JsonObject().put("timeout", timeout.toMillis() + "ms").put("force", force);
+        long start = context().ticker().nanos();
         var response = client.post(path + "/drain", body);
         if (!wait) {
             return print(response, this::sentence);
@@ -57,7 +58,7 @@ final class DrainCommand extends ApiCommand {
         if (format == Format.TABLE && !new DrainProgress(response).isDrained()) {
             print(response, this::sentence);
         }
-        var last = new DrainWait(this, director).await(response, timeout);
+        var last = new DrainWait(this, director).await(response, timeout, start);
         int code = print(last.response(), this::sentence);
         if (!last.advice().isEmpty()) {
             note(last.advice());

@@ -16,12 +16,17 @@ record DrainWait(ApiCommand command, String director) {
     private static final Duration GRACE = Duration.ofSeconds(12);
 
     /// @param timeout that of the drain
+    /// @param start when the drain was asked for, by the ticker
     /// @throws IOException if somebody ends the drain, or if exchanges outlast its deadline
-    DrainProgress await(JsonObject drainResponse, Duration timeout) throws IOException, InterruptedException {
+    DrainProgress await(JsonObject drainResponse, Duration timeout, long start)
+            throws IOException, InterruptedException {
         var ticker = command.context().ticker();
-        long start = ticker.nanos();
         var progress = new DrainProgress(drainResponse);
+        int open = progress.inFlight();
         while (!progress.isDrained()) {
+            if (ticker.nanos() - start < timeout.toNanos()) {
+                open = progress.inFlight();
+            }
             if (ticker.nanos() - start >= timeout.plus(GRACE).toNanos()) {
                 var busy = progress.gatewaysWhere(gateway -> gateway.getInteger("in_flight") > 0);
                 throw new IOException(escapeLine(director + " still has requests or connections open"
@@ -33,6 +38,10 @@ record DrainWait(ApiCommand command, String director) {
                 throw new IOException(escapeLine(director + " is "
                         + progress.response().getString("state") + ": somebody else ended the drain."));
             }
+        }
+        if (open > 0 && ticker.nanos() - start >= timeout.toNanos()) {
+            command.note("Cut at the deadline: " + open
+                    + ", by the last count before it. A longer --timeout lets requests finish.");
         }
         return progress;
     }

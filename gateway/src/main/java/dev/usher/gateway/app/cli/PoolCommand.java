@@ -108,6 +108,13 @@ final class PoolCommand extends BaseCommand.Group {
     @Command(name = "remove", description = "Removes Directors from a pool. The gateways drain them.")
     static final class Remove extends Change {
         @Override
+        public Integer call() throws IOException {
+            int code = super.call();
+            note("Requests in flight have gateway.shutdown.drain_timeout to finish, so kill no collector before then.");
+            return code;
+        }
+
+        @Override
         Stream<String> after(List<JsonObject> members) throws IOException {
             for (var director : directors) {
                 var found = members.stream()

@@ -3,10 +3,12 @@ package dev.usher.gateway.app.cli;
 import static dev.usher.foundation.configreader.DurationAndSizeFormat.format;
 
 import dev.usher.gateway.app.cli.ClusterReading.AtGateway;
+import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.rollout.plan.ServiceAnswers;
 import dev.usher.gateway.core.config.cluster.RolloutOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,6 +23,11 @@ final class RollingRunSoak {
 
     /// Within this time a gateway that cannot report has followed an undrain.
     private static final Duration UNDRAIN_DELAY = Duration.ofSeconds(2);
+
+    /// Within this time such a gateway has stored an incident.
+    private static final Duration INCIDENT_DELAY = Duration.ofSeconds(10);
+
+    private static final int INCIDENTS_MAX = 100;
 
     private final String name;
     private final ClusterPoller poller;
@@ -46,13 +53,15 @@ final class RollingRunSoak {
     }
 
     /// Returns what is wrong with the Director, or null if it has passed.
+    ///
+    /// @param drainDeadline until then, gateways that cannot report may have used the old process
     @Nullable
-    String watch() throws IOException, InterruptedException {
+    String watch(Instant drainDeadline) throws IOException, InterruptedException {
         progress.accept("undrained");
         var fault = awaitReturn();
         if (fault == null) {
             progress.accept("watching its answers for " + format(options.soak()));
-            fault = soak();
+            fault = soak(drainDeadline);
         }
         if (fault == null) {
             long requests = tally.requests(name);
@@ -83,7 +92,7 @@ final class RollingRunSoak {
         }
     }
 
-    private @Nullable String soak() throws IOException, InterruptedException {
+    private @Nullable String soak(Instant drainDeadline) throws IOException, InterruptedException {
         long start = poller.nanos();
         for (; ; poll()) {
             var fault = serviceThat(ServiceAnswers::isFarWorseThanOthers);
@@ -91,11 +100,17 @@ final class RollingRunSoak {
             if (fault != null || absence != null) {
                 return fault != null ? fault : absence;
             }
+            var unreported = reporting().unreportedGateways();
+            var incident = unreported.isEmpty() ? null : incidentAt(unreported, drainDeadline);
+            if (incident != null) {
+                return incident;
+            }
             long ageMillis = reports.stream()
                     .mapToLong(each -> each.gateway().getLong("age_ms"))
                     .max()
                     .orElse(0);
-            if (poller.hasPassed(options.soak().plusMillis(ageMillis), start)) {
+            if (poller.hasPassed(
+                    options.soak().plus(unreported.isEmpty() ? Duration.ofMillis(ageMillis) : INCIDENT_DELAY), start)) {
                 fault = serviceThat(ServiceAnswers::hasOnlyFailed);
                 if (fault != null || serviceThat(ServiceAnswers::isInDoubt) == null) {
                     return fault;
@@ -108,6 +123,17 @@ final class RollingRunSoak {
                 return serviceThat(each -> each.isInDoubt() && each.own().faults() > 0);
             }
         }
+    }
+
+    /// Released gateways report no answers, but their incidents name the Director at fault.
+    private @Nullable String incidentAt(List<String> gateways, Instant since) throws IOException {
+        var query = "?cluster=" + poller.latest().name() + "&from=" + since;
+        return AdminApiClient.items(IncidentPrinter.read(poller.client(), query, INCIDENTS_MAX)).stream()
+                .filter(each -> gateways.contains(each.getString("gateway")) && name.equals(each.getString("director")))
+                .map(each -> "gateway %s has an incident with it: %s; %s"
+                        .formatted(each.getValue("gateway"), each.getValue("effect"), each.getValue("cause")))
+                .findFirst()
+                .orElse(null);
     }
 
     private void poll() throws IOException, InterruptedException {

@@ -112,7 +112,7 @@ final class RollingRunStep {
         awaitHealthy(drain);
         var soak = new RollingRunSoak(name, poller, options, cutOffGateways, this::show);
         undrain(drain);
-        var fault = soak.watch();
+        var fault = soak.watch(drain.deadline());
         if (fault != null) {
             drainAgain();
             throw new IOException(fault);
