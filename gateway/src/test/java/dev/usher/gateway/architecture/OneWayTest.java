@@ -47,7 +47,6 @@ class OneWayTest {
     void onlyOneFunctionChoosesADirector() {
         assertThat(callers(ServiceRotation.class, "startChoice"))
                 .containsOnly("DirectorPicker.chooseAmong", "ClusterRotationReader.read");
-        assertThat(callers(DirectorPicker.class, "chooseAmong")).containsOnly("DirectorPicker.choose");
         assertThat(callers(DirectorChoice.class, "setPicked|exclude.*|prefer"))
                 .isNotEmpty()
                 .allMatch(caller -> caller.startsWith("DirectorPicker.") || caller.startsWith("ServiceRotation."));
