@@ -5,6 +5,8 @@ import dev.usher.gateway.core.config.cluster.BalancingSettings;
 import dev.usher.gateway.core.exchange.HashKeys;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.director.DirectorQuery.Traffic;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
@@ -29,6 +31,10 @@ public final class DirectorPicker {
 
     /// Steep enough to outweigh that quick refusals make a Director look idle.
     private static final int PASS_OVER_FACTOR = 3;
+
+    private static final Set<ExclusionReason> TAKEN_OUT =
+            EnumSet.of(ExclusionReason.DISABLED, ExclusionReason.DRAINING, ExclusionReason.WITHDRAWN);
+    private static final Set<ExclusionReason> FAILING = EnumSet.of(ExclusionReason.UNHEALTHY, ExclusionReason.EJECTED);
 
     private final ServiceRotation service;
     private final BalancingSettings settings;
@@ -98,6 +104,17 @@ public final class DirectorPicker {
             pickByPolicy(choice, query.hashKey, longLived ? EndpointHealth::inFlight : EndpointHealth::load);
         }
         return choice;
+    }
+
+    /// A Director that has left the rotation still gets the last request of an open session, which any other would
+    /// refuse. A failing one gets no request that has a credential.
+    public static boolean tryPickForLastOfSession(DirectorChoice choice, int owner, boolean hasCredential) {
+        var reason = choice.reason(owner);
+        boolean getsLast = TAKEN_OUT.contains(reason) || (FAILING.contains(reason) && !hasCredential);
+        if (getsLast) {
+            choice.setPicked(owner, -1);
+        }
+        return getsLast;
     }
 
     private boolean isPredictable(DirectorChoice choice, long key) {

@@ -1,14 +1,12 @@
 package dev.usher.gateway.data.loop;
 
-import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.director.DirectorChoice;
+import dev.usher.gateway.data.director.DirectorPicker;
 import dev.usher.gateway.data.loop.ClusterConnectionPools.ServicePools;
 import dev.usher.gateway.data.loop.UpstreamPools.EndpointPools;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Confined to one event loop.*
 public final class DirectorSessions {
-    private static final Set<ExclusionReason> TAKEN_OUT =
-            EnumSet.of(ExclusionReason.DISABLED, ExclusionReason.DRAINING, ExclusionReason.WITHDRAWN);
-    private static final Set<ExclusionReason> FAILING = EnumSet.of(ExclusionReason.UNHEALTHY, ExclusionReason.EJECTED);
 
     /// No more than the current Directors have.
     private List<EndpointPools> ports = List.of();
@@ -50,22 +45,18 @@ public final class DirectorSessions {
         }
     }
 
-    /// The Director for the first attempt of a request. One that has left the rotation still gets the last request of
-    /// an open session, which any other would refuse. A failing one gets no request that has a credential.
+    /// The Director for the first attempt of a request, which may be the last one of its session.
     int directorFor(HttpHead request, ServicePools service, DirectorChoice choice) {
         long owners = directorsOf(service);
         if (Long.bitCount(owners) != 1) {
             return choice.picked();
         }
         int owner = Long.numberOfTrailingZeros(owners);
-        var reason = choice.reason(owner);
-        boolean getsLast = TAKEN_OUT.contains(reason) || (FAILING.contains(reason) && !request.hasAuthorization());
-        if (!getsLast || !service.poolsOf(owner).hasOpenSession(this)) {
-            return choice.picked();
+        if (service.poolsOf(owner).hasOpenSession(this)
+                && DirectorPicker.tryPickForLastOfSession(choice, owner, request.hasAuthorization())) {
+            endAfterNextResponse();
         }
-        endAfterNextResponse();
-        choice.setPicked(owner, -1);
-        return owner;
+        return choice.picked();
     }
 
     /// The Directors of `service` at which the client has a session, as a bit set of their indexes.
