@@ -1,0 +1,5 @@
+/// Runs gateways with many Devices before a real nginx that limits their requests.
+@NullMarked
+package dev.usher.gateway.estate.limit;
+
+import org.jspecify.annotations.NullMarked;
