@@ -11,15 +11,18 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The process of a Director that takes Agents' traffic and OTLP. It prints each message before it answers.
-/// Its arguments are its machine's folder and its [Defect]; the file `faults` there tells it how to behave.
+/// Its arguments are its machine's folder, its [Defect], and the status for OTLP beyond the [FieldRequestLimit].
+/// The file `faults` in that folder tells it how to behave.
 /// Once the file `stop` names a graceful stop, it finishes its work, and then prints "finished".
 final class FieldCollector {
     static final int AGENTS_PORT = 8080;
@@ -35,6 +38,8 @@ final class FieldCollector {
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Defect defect;
+    private final int limitStatus;
+    private final Map<String, FieldRequestLimit> limitsByClient = new HashMap<>();
     private final Set<HttpConnection> http2Connections = new HashSet<>();
     private JsonObject faults = new JsonObject();
     private String stop = "";
@@ -50,12 +55,13 @@ final class FieldCollector {
         NO_SYSLOG_PORT
     }
 
-    private FieldCollector(Defect defect) {
+    private FieldCollector(Defect defect, int limitStatus) {
         this.defect = defect;
+        this.limitStatus = limitStatus;
     }
 
     public static void main(String[] arguments) {
-        new FieldCollector(Defect.valueOf(arguments[1])).start(arguments[0]);
+        new FieldCollector(Defect.valueOf(arguments[1]), Integer.parseInt(arguments[2])).start(arguments[0]);
     }
 
     private void start(String folder) {
@@ -107,9 +113,20 @@ final class FieldCollector {
             request.response()
                     .setStatusCode(defect == Defect.FAILS_CHECK || stopsBy(Kind.STOP_FAILING_CHECK) ? 503 : 200)
                     .end();
+        } else if (exceedsLimit(request)) {
+            // Its messages are not printed, so that this refusal excuses nothing.
+            System.out.println("limited");
+            request.response().setStatusCode(limitStatus).end();
         } else {
             request.body().onSuccess(body -> onBody(request, body.toString(ISO_8859_1)));
         }
+    }
+
+    private boolean exceedsLimit(HttpServerRequest request) {
+        return request.localAddress().port() == OTLP_PORT
+                && !limitsByClient
+                        .computeIfAbsent(request.remoteAddress().hostAddress(), _ -> new FieldRequestLimit())
+                        .admits(FieldClock.now());
     }
 
     private void closeConnectionWithPort(HttpServerRequest request) {

@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -201,17 +202,21 @@ interface FieldConnection extends AutoCloseable {
     }
 
     final class Datagrams implements FieldConnection {
-        private final DatagramSocket socket;
+        private final ArrayDeque<DatagramSocket> sockets = new ArrayDeque<>();
         private final InetSocketAddress gateway;
 
         Datagrams(FieldSender sender) throws IOException {
-            socket = new DatagramSocket(new InetSocketAddress(sender.address(), 0));
+            for (var address : sender.addresses()) {
+                sockets.add(new DatagramSocket(new InetSocketAddress(address, 0)));
+            }
             gateway = new InetSocketAddress(Keepalived.ADDRESS, sender.way().port);
         }
 
         @Override
         public Answer send(String text, String token) throws IOException {
             var bytes = syslog(text);
+            var socket = sockets.remove();
+            sockets.add(socket);
             socket.send(new DatagramPacket(bytes, bytes.length, gateway));
             return Answer.WRITTEN;
         }
@@ -223,7 +228,7 @@ interface FieldConnection extends AutoCloseable {
 
         @Override
         public void close() {
-            socket.close();
+            sockets.forEach(DatagramSocket::close);
         }
     }
 }

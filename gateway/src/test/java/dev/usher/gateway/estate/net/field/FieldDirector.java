@@ -82,7 +82,8 @@ final class FieldDirector implements AutoCloseable {
                 List.of("-Xmx128m", "-Dio.netty.leakDetection.level=disabled"),
                 FieldCollector.class,
                 folder.toString(),
-                defect().name());
+                defect().name(),
+                name.equals("host3") ? "503" : "429");
         boolean syslogStopped;
         boolean collectorStopped;
 

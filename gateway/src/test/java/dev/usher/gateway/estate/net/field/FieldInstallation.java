@@ -131,8 +131,9 @@ final class FieldInstallation implements AutoCloseable {
         insist("POST", "/clusters", """
                 {"name": "west", "type": "managed", "tls": {"enabled": true},
                  "directors": [{"name": "host1"}, {"name": "host2"}, {"name": "host3"}],
-                 "access": {"restriction": {"enabled": true, "sources": ["%s", "%s", "%s"]}, "tokens": {"enabled": true}}}
-                """.formatted(address("near"), address("far"), FieldSender.ALLOWED));
+                 "access": {"restriction": {"enabled": true, "sources": ["%s", "%s", "%s", "%s"]}, "tokens": {"enabled": true}}}
+                """.formatted(
+                        address("near"), address("far"), FieldSender.ALLOWED, FieldSender.CROWD.address()));
     }
 
     /// The process that delays the frames ends with the network.

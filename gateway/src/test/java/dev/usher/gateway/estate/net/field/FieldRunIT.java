@@ -94,6 +94,8 @@ class FieldRunIT {
             if (installation.layout.upgrade()) {
                 actions.upgrade();
             }
+            // Only now, because release 0.5.0 exceeds the limit on requests with so many Devices.
+            traffic.startCrowd(new Random(seed));
             actions.run(FieldSchedule.draw(random, length));
             FieldClock.pass(Math.max(30_000, start + length.toMillis() - FieldClock.now()));
             traffic.finish();

@@ -6,12 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// An Agent or a Device of the field run. Each Device has an address of its own.
 record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String address) implements Serializable {
     static final List<String> MACHINES = List.of("near", "far", "alien");
     static final String ALLOWED = "10.77.0.100-10.77.0.199";
+
+    /// Stands for [#CROWD_DEVICES] Devices in its range of addresses, which take turns.
+    static final FieldSender CROWD = new FieldSender(Way.UDP_OTLP, Rhythm.CROWD, Right.ALLOWED, "near", "10.78.0.0/21");
+
+    private static final int CROWD_DEVICES = 2000;
 
     /// The protocol to the gateway, and for Devices the one to the Directors.
     enum Way {
@@ -65,7 +71,8 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
     enum Rhythm {
         STEADY,
         BURSTS,
-        SILENT
+        SILENT,
+        CROWD
     }
 
     enum Right {
@@ -78,7 +85,7 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
     static List<FieldSender> draw(Random random, UnaryOperator<String> addressOfMachine) {
         var all = new ArrayList<FieldSender>();
         for (var way : Way.values()) {
-            for (var rhythm : Rhythm.values()) {
+            for (var rhythm : List.of(Rhythm.STEADY, Rhythm.BURSTS, Rhythm.SILENT)) {
                 var machine = MACHINES.get(random.nextInt(2));
                 all.add(new FieldSender(
                         way,
@@ -102,7 +109,17 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
             case STEADY -> random.nextLong(100, way == Way.CURL ? 5_000 : 700);
             case BURSTS -> random.nextInt(way == Way.CURL ? 4 : 20) == 0 ? random.nextLong(5_000, 40_000) : 0;
             case SILENT -> random.nextLong(60_000, 200_000);
+            case CROWD -> 4;
         };
+    }
+
+    /// The addresses of the Devices that it stands for.
+    List<String> addresses() {
+        return rhythm == Rhythm.CROWD
+                ? IntStream.rangeClosed(1, CROWD_DEVICES)
+                        .mapToObj(i -> "10.78." + i / 256 + "." + i % 256)
+                        .toList()
+                : List.of(address);
     }
 
     boolean hasRight() {

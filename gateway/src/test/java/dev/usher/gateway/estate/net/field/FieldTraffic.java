@@ -63,6 +63,18 @@ final class FieldTraffic implements AutoCloseable {
         }
     }
 
+    /// Its addresses are routed, as so many neighbours would overflow the kernel's ARP table.
+    void startCrowd(Random random) {
+        var network = installation.network;
+        var crowd = FieldSender.CROWD;
+        network.run(crowd.machine(), "ip route add local " + crowd.address() + " dev lo");
+        for (var gateway : FieldInstallation.GATEWAYS) {
+            network.run(gateway, "ip route add " + crowd.address() + " via " + installation.address(crowd.machine()));
+        }
+        var vertx = clients.get(FieldSender.MACHINES.indexOf(crowd.machine()));
+        threads.add(network.startThread(crowd.machine(), crowd.name(), new Sending(crowd, vertx, random)));
+    }
+
     private final class Sending implements Runnable {
         private final FieldSender sender;
         private final Vertx vertx;
