@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -64,6 +65,12 @@ public final class CommandErrors {
                                     ? ": unknown flag" + parameterInPlaceOf(word, command.getCommandSpec())
                                     : ": unknown command");
             hint = nearest == null ? "" : "Did you mean " + nearest + "? ";
+        } else if (problem instanceof MissingParameterException missing) {
+            hint = missing.getMissing().stream()
+                    .filter(each -> each.isPositional() && each.description().length > 0)
+                    .map(each -> each.paramLabel() + ": " + each.description()[0] + " ")
+                    .findFirst()
+                    .orElse("");
         }
         command.getErr().println(escapeLine(message));
         command.getErr().println(hint + "See '" + command.getCommandSpec().qualifiedName() + " --help'.");

@@ -1,21 +1,18 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.foundation.configreader.TypedText;
-import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /// A command for one of the spools of a gateway on this machine.
 abstract class OneSpoolCommand extends BaseCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "The gateway's configuration.")
+    @Parameters(index = "0", paramLabel = "FILE", description = LocalSpool.FILE_DESCRIPTION)
     private Path file = Path.of("");
 
     @Parameters(
@@ -26,10 +23,10 @@ abstract class OneSpoolCommand extends BaseCommand {
     private @Nullable String listener;
 
     final SpoolFolder chosenSpool() throws IOException {
-        return choose(sizesByFolder(file).keySet());
+        return choose(LocalSpool.findAll(file).stream().map(LocalSpool::folder).toList());
     }
 
-    private SpoolFolder choose(Set<SpoolFolder> all) throws IOException {
+    private SpoolFolder choose(List<SpoolFolder> all) throws IOException {
         if (all.isEmpty()) {
             throw new IOException("FILE: " + file + " (expected: a gateway that has or had a spool)");
         }
@@ -47,25 +44,6 @@ abstract class OneSpoolCommand extends BaseCommand {
         throw wrongUsage("LISTENER: %s (expected: one of %s)"
                 .formatted(
                         typed.isEmpty() ? "missing" : typed, choices.distinct().collect(Collectors.joining(", "))));
-    }
-
-    /// A spool that no listener has gets the size 0, and is left out if nothing is in it.
-    static Map<SpoolFolder, Long> sizesByFolder(Path file) throws IOException {
-        var configuration = GatewayConfiguration.load(file).value();
-        var dataDir = configuration.gateway().dataDir();
-        var sizes = new LinkedHashMap<SpoolFolder, Long>();
-        for (var listener : configuration.listeners()) {
-            var spool = listener.protocol().spool();
-            if (spool != null) {
-                sizes.put(SpoolFolder.of(dataDir, listener), spool.sizeBytes());
-            }
-        }
-        for (var folder : SpoolFolder.findAll(dataDir)) {
-            if (!sizes.containsKey(folder) && folder.status(true).bytes() > 0) {
-                sizes.put(folder, 0L);
-            }
-        }
-        return sizes;
     }
 
     static IOException withAdvice(AccessDeniedException denied) {

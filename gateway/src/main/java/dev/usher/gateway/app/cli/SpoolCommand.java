@@ -41,20 +41,19 @@ public final class SpoolCommand extends BaseCommand.Group {
                     "Lists the spools with their backlog and what is set aside, also those whose listener is gone.")
     static final class Status extends OutputCommand {
 
-        @Parameters(paramLabel = "FILE", description = "The gateway's configuration.")
+        @Parameters(paramLabel = "FILE", description = LocalSpool.FILE_DESCRIPTION)
         private Path file = Path.of("");
 
         @Override
         public Integer call() throws IOException {
             var items = new JsonArray();
             try {
-                for (var spool : OneSpoolCommand.sizesByFolder(file).entrySet()) {
-                    long size = spool.getValue();
-                    var status = spool.getKey().status(size == 0);
+                for (var spool : LocalSpool.findAll(file)) {
+                    var status = spool.folder().status(spool.orphaned());
                     var sources = status.aside() == 0 || status.fault() != null
                             ? List.<SpooledSource>of()
-                            : SpooledSource.findAll(spool.getKey(), true);
-                    items.add(RecordEncoder.encode(SpoolBacklog.of(status, size, null))
+                            : SpooledSource.findAll(spool.folder(), true);
+                    items.add(RecordEncoder.encode(SpoolBacklog.of(status, spool.sizeBytes(), null))
                             .put(
                                     "aside_sources",
                                     new JsonArray(sources.stream()

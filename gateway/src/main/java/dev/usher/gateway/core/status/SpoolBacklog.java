@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What a spool holds, as operators see it. [SpoolStatus] describes the components that it has too.
 ///
+/// @param sizeBytes its limit; 0 if that is not known
 /// @param secondsToEmpty null unless a running gateway sees the backlog shrink
 public record SpoolBacklog(
         ListenerName listener,
@@ -64,7 +65,7 @@ public record SpoolBacklog(
             return State.ORPHANED;
         }
         boolean asideGivesWay = status.aside() > 0 && status.asideBytes() >= sizeBytes / SpoolStatus.ASIDE_KEPT_SHARE;
-        if (status.bytes() >= sizeBytes && !asideGivesWay) {
+        if (sizeBytes > 0 && status.bytes() >= sizeBytes && !asideGivesWay) {
             return State.FULL;
         }
         return status.messages() > 0 ? State.HOLDING : State.EMPTY;

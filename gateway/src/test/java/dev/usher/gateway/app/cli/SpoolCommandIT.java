@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The listener `logs` has an empty spool, and the listener `gone` has left two datagrams.
 class SpoolCommandIT {
@@ -164,6 +166,43 @@ class SpoolCommandIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "data/.", "data/spool", "data/spool/gone.udp"})
+    void everyCommandTakesTheFolderInPlaceOfAFile(String name) throws IOException {
+        setAside();
+        var path = folder.resolve(name).toString();
+        var to = folder.resolve("export");
+        var spool = openSpool();
+        try {
+            assertThat(usher("spool", "status", path)).as("%s", err).isZero();
+            assertThat(usher("spool", "export", path, "--to", to.toString())).isZero();
+            assertThat(usher("spool", "retry", path, "gone")).isZero();
+            assertThat(usher("spool", "discard", path, "--aside", "--yes")).isZero();
+        } finally {
+            spool.close();
+        }
+        assertThat(usher("spool", "status", path)).isZero();
+
+        assertThat(to).content().hasLineCount(2);
+        assertThat(out.toString())
+                .containsPattern("gone +holding +2 +\\d+B +- ")
+                .contains("Retrying 2 messages", "counted as lost: 2")
+                .containsPattern("gone +empty +0 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "export", "retry", "discard"})
+    void aMissingOrWrongPathIsAnsweredWithBothChoices(String verb) throws IOException {
+        var besideSpool = Files.createDirectory(folder.resolve("data/other"));
+
+        assertThat(usher("spool", verb)).isEqualTo(2);
+        assertThat(usher("spool", verb, besideSpool.toString())).isEqualTo(78);
+
+        assertThat(err.toString().lines())
+                .filteredOn(line -> line.contains("configuration, or the folder of its --spool"))
+                .hasSize(2);
+    }
+
     private Spool openSpool() {
         var gone = new SpoolFolder(folder.resolve("data/spool/gone.udp"), new ListenerName("gone"), "udp");
         return new Spool(gone, new SpoolOwner("it", gone.path(), gone.path()), 1 << 20, Ticker.system(), new Random(1));
@@ -183,6 +222,11 @@ class SpoolCommandIT {
     }
 
     private int run(String verb, String... more) {
+        var first = Stream.of("spool", verb, folder.resolve("gateway.yaml").toString());
+        return usher(Stream.concat(first, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private int usher(String... words) {
         var context = new CommandEnvironment(
                 Terminal.piped("", new PrintWriter(out), new PrintWriter(err)),
                 Map.of(),
@@ -190,7 +234,6 @@ class SpoolCommandIT {
                 pollInterval -> LockSupport.parkNanos(pollInterval.toNanos()),
                 ZoneOffset.UTC,
                 new SecureRandom());
-        var first = Stream.of("spool", verb, folder.resolve("gateway.yaml").toString());
-        return Usher.execute(context, Stream.concat(first, Stream.of(more)).toArray(String[]::new));
+        return Usher.execute(context, words);
     }
 }

@@ -1,0 +1,65 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.data.delivery.spool.SpoolFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// A spool that the argument `FILE` of `usher spool` leads to. *Immutable.*
+///
+/// @param sizeBytes its limit; 0 if no configuration gives one
+/// @param orphaned whether a configuration shows that its listener is gone
+record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
+    private static final String CHOICES = "gateway's configuration, or the folder of its --spool";
+
+    static final String FILE_DESCRIPTION = "The " + CHOICES + ".";
+
+    static List<LocalSpool> findAll(Path fileOrFolder) throws IOException {
+        if (!Files.isDirectory(fileOrFolder)) {
+            return configuredIn(fileOrFolder);
+        }
+        var found = foldersIn(fileOrFolder.toAbsolutePath().normalize());
+        if (found.isEmpty()) {
+            throw new ConfigException(
+                    fileOrFolder.toString(), "", "a folder without a gateway's spools (expected: the " + CHOICES + ")");
+        }
+        return found.stream().map(each -> new LocalSpool(each, 0, false)).toList();
+    }
+
+    /// Leaves out an orphaned spool that is empty.
+    private static List<LocalSpool> configuredIn(Path file) throws IOException {
+        var configuration = GatewayConfiguration.load(file).value();
+        var dataDir = configuration.gateway().dataDir();
+        var spools = new LinkedHashMap<SpoolFolder, LocalSpool>();
+        for (var listener : configuration.listeners()) {
+            var settings = listener.protocol().spool();
+            if (settings != null) {
+                var folder = SpoolFolder.of(dataDir, listener);
+                spools.put(folder, new LocalSpool(folder, settings.sizeBytes(), false));
+            }
+        }
+        for (var folder : SpoolFolder.findAll(dataDir)) {
+            if (!spools.containsKey(folder) && folder.status(true).bytes() > 0) {
+                spools.put(folder, new LocalSpool(folder, 0, true));
+            }
+        }
+        return List.copyOf(spools.values());
+    }
+
+    /// `--spool` names the `data_dir`, but the status and the log show the folder two levels below it.
+    private static List<SpoolFolder> foldersIn(Path given) throws IOException {
+        var found = SpoolFolder.findAll(given);
+        for (var dataDir : List.of(given.resolve(".."), given.resolve("../.."))) {
+            if (found.isEmpty()) {
+                found = SpoolFolder.findAll(dataDir).stream()
+                        .filter(each -> each.path().startsWith(given))
+                        .toList();
+            }
+        }
+        return found;
+    }
+}
