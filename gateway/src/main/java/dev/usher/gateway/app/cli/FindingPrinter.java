@@ -23,7 +23,8 @@ record FindingPrinter(boolean severalGateways, boolean whole) {
     private static final Map<String, String> PAST = Map.of("losing", "lost", "refusing", "refused");
 
     /// These refuse no connection, so only a tap shows them.
-    private static final Set<String> OF_FRAMING = Set.of("no_separator", "nul_replaced", Trouble.TRUNCATED);
+    private static final Set<String> OF_FRAMING =
+            Set.of("no_separator", "nul_replaced", Trouble.TRUNCATED, Trouble.BINARY_GELF);
 
     /// Where `linesMax` is too few, live errors and their quotes are the last to go. Each cut is marked.
     List<String> lines(List<JsonObject> findings, int linesMax) {

@@ -30,6 +30,9 @@ public record Trouble(
     public static final String RECORDS_REJECTED = "records_rejected";
     public static final String NOT_SPLIT = "not_split";
 
+    /// Compressed or chunked GELF that goes on by TCP or OTLP.
+    public static final String BINARY_GELF = "binary_gelf";
+
     /// The cause `tls_handshake_failed` for a sender that does not speak TLS at all.
     public static final String NOT_TLS = "not_tls";
 

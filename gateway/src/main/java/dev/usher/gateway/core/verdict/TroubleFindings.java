@@ -182,7 +182,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
             return List.of("redirecting", "redirected");
         }
         return switch (trouble.code()) {
-            case Trouble.POSSIBLY_LOST -> List.of("possibly losing", "possibly lost");
+            case Trouble.POSSIBLY_LOST, Trouble.BINARY_GELF -> List.of("possibly losing", "possibly lost");
             case Trouble.TRUNCATED, Trouble.MESSAGE_CUT -> List.of("cutting", "cut");
             case Trouble.COPY_DROPPED -> List.of("not copying", "did not copy");
             case Trouble.SPANS_REJECTED -> List.of("losing spans of", "lost spans of");

@@ -131,6 +131,11 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.PARTIAL,
                         "messages to %s {break|broke} off",
                         "Check the sender and its network. After a stop or a reload, raise shutdown.drain_timeout.");
+            case Trouble.BINARY_GELF ->
+                new TroubleWords(
+                        Nature.PARTIAL,
+                        "senders to %s {send|sent} compressed or chunked GELF",
+                        "Directors can read that only by UDP. Send it to a listener with director_protocol: udp.");
             case Trouble.COPY_DROPPED ->
                 new TroubleWords(
                         Nature.PARTIAL,

@@ -149,6 +149,13 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         lose(Count.TRUNCATED, tooLong ? Trouble.TRUNCATED : Trouble.MESSAGE_CUT, 1, sender);
     }
 
+    /// A datagram goes on as text, although it is compressed or chunked GELF.
+    public void onBinaryGelf(IpAddress sender) {
+        if (!listener.isOfCopy()) {
+            tally().onImpaired(loss(Trouble.BINARY_GELF), sender, 1);
+        }
+    }
+
     public void onDiscarded(long bytes) {
         listener.totals.add(Count.DISCARDED_BYTES, bytes);
     }

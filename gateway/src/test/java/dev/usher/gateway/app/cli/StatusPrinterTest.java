@@ -81,7 +81,7 @@ class StatusPrinterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Trouble.TRUNCATED, "nul_replaced", "no_separator"})
+    @ValueSource(strings = {Trouble.TRUNCATED, Trouble.BINARY_GELF, "nul_replaced", "no_separator"})
     void troubleWithFramingLeadsToTheTap(String code) {
         var finding = new JsonObject("""
                 {"state": "unchecked", "severity": "active", "cause": "", "text": "", "next_step": "",

@@ -153,6 +153,9 @@ final class DatagramSession implements DatagramSink.Content, TrafficCounter.Orig
             drop(datagram, RejectionCause.BODY_TOO_LARGE, tooLarge(total));
             return true;
         }
+        if (target instanceof TcpDatagramSink && BinaryGelf.matches(datagram)) {
+            context.backlogs.accounting(directors).onBinaryGelf(key.source());
+        }
         if (!target.offer(datagram, total, source, this)) {
             drop(
                     datagram,
