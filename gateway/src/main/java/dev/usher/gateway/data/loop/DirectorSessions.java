@@ -34,6 +34,11 @@ public final class DirectorSessions {
         return ending && !(challenge && lastUsed != null && lastUsed.hasReserved(this));
     }
 
+    /// Whether a session has a connection to its Director.
+    public boolean anyOpen() {
+        return ports.stream().anyMatch(port -> port.hasOpenSession(this));
+    }
+
     void endAfterNextResponse() {
         ending = true;
     }

@@ -60,18 +60,19 @@ public final class HttpPipeline {
             // 4. Each request passes route, the cluster's allow-list and token.
             var authoriser = new Authoriser(listener, state, connection);
             // 5. Within its rate limits it goes to a Director, and to another one if that fails.
+            var sessions = new DirectorSessions(() -> state.tasks.execute(() -> askToReconnect(channel)));
             var dispatcher = new Dispatcher(
                     authoriser,
                     state,
                     settings.timeouts(),
                     shared.options().tracer(),
                     exchange -> copy(listener, state, exchange),
-                    new DirectorSessions(() -> state.tasks.execute(() -> askToReconnect(channel))));
+                    sessions);
             // 6. However it ends, it is counted and written to the access log.
             var recorder = new HttpExchangeRecorder(connection, authoriser, state, shared.accessLogEnabled());
             // The relay parses HTTP/1 or HTTP/2, takes each request through steps 4 to 6, and moves the bodies.
-            var stages =
-                    new RequestStages(new ListenerHttpConnection(connection, state), authoriser, dispatcher, recorder);
+            var stages = new RequestStages(
+                    new ListenerHttpConnection(connection, state, sessions::anyOpen), authoriser, dispatcher, recorder);
             channel.pipeline().addLast(state.http.newClientHandler(stages, settings, connection.client()));
         }));
     }

@@ -9,6 +9,7 @@ import dev.usher.gateway.data.relay.http.exchange.AcceptedConnection;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the HTTP relay what its listener knows of a connection. *Confined to one event loop.*
@@ -19,12 +20,14 @@ final class ListenerHttpConnection implements AcceptedConnection {
     private final AdmittedConnection connection;
     private final ListenerContext listener;
     private final EventLoopState state;
+    private final BooleanSupplier hasSession;
     private byte @Nullable [] certificateLine;
 
-    ListenerHttpConnection(AdmittedConnection connection, EventLoopState state) {
+    ListenerHttpConnection(AdmittedConnection connection, EventLoopState state, BooleanSupplier hasSession) {
         this.connection = connection;
         this.listener = connection.listener();
         this.state = state;
+        this.hasSession = hasSession;
     }
 
     @Override
@@ -70,7 +73,12 @@ final class ListenerHttpConnection implements AcceptedConnection {
 
     @Override
     public boolean closesAfterResponse() {
-        return state.condition.closes(this) || state.condition.isolation.closesAfterResponses() || isOutdated();
+        return state.condition.closes(this) || isSentAway() || isOutdated();
+    }
+
+    /// An isolated gateway still reaches the Director of an open session. The session's end closes this connection.
+    private boolean isSentAway() {
+        return state.condition.isolation.closesAfterResponses() && !hasSession.getAsBoolean();
     }
 
     @Override

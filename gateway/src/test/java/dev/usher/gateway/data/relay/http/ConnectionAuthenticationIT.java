@@ -93,6 +93,49 @@ class ConnectionAuthenticationIT {
     }
 
     @Test
+    void anIsolatedGatewayKeepsTheSessionsAtADirectorThatItReaches() throws IOException {
+        var director = challengingAtTheHead();
+        try (var gateway = options(director).start();
+                var client = RawClient.connect(gateway.port())) {
+            authenticate(client, "NTLM hello");
+
+            for (int i = 0; i < 3; i++) {
+                gateway.dataPlane().updateIsolation(true, Duration.ZERO);
+                gateway.passSilence(Duration.ofSeconds(5));
+            }
+
+            assertThat(authenticate(client, "NTLM right").status()).isEqualTo(200);
+            try (var next = RawClient.connect(gateway.port())) {
+                assertThat(next.post("/", "event").field("connection")).isEmpty();
+                assertThat(authenticate(next, "NTLM hello").field("connection")).isEmpty();
+                assertThat(authenticate(next, "NTLM right").field("connection")).isEmpty();
+            }
+            director.connections().getFirst().reset();
+            assertThat(client.readToEnd()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aShutdownOrAReloadClosesOnlyAfterTheHandshake(boolean shutdown) throws IOException {
+        try (var gateway = options(challengingAtTheHead()).start();
+                var client = RawClient.connect(gateway.port())) {
+            client.post("/", "event");
+            if (shutdown) {
+                gateway.dataPlane().beginShutdown(Duration.ZERO);
+            } else {
+                gateway.updateListener(TestGatewayOptions.with().listener("protocol: http, timeouts: {response: 7m}"));
+            }
+
+            assertThat(authenticate(client, "NTLM hello").field("connection")).isEmpty();
+            var last = authenticate(client, "NTLM right");
+
+            assertThat(last.status()).isEqualTo(200);
+            assertThat(last.field("connection")).isEqualTo("close");
+        }
+    }
+
+    @Test
     void aDrainWaitsForTheHandshakeOfABusyClientAndTellsItWithTheLastAnswer() throws IOException {
         var director = challengingAtTheHead();
         try (var gateway = options(director).ticker(new FakeTicker()).start();

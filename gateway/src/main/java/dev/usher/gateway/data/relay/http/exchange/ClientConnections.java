@@ -61,8 +61,12 @@ public final class ClientConnections {
                 .forEach(registration -> registration.connection.closeWhenIdle(cause));
     }
 
+    /// Ends now the connections that would end with their next response.
     public void askToReconnect() {
-        List.copyOf(connections).forEach(registration -> registration.connection.askToReconnect());
+        connections.stream()
+                .filter(registration -> registration.accepted.closesAfterResponse())
+                .toList()
+                .forEach(registration -> registration.connection.askToReconnect());
     }
 
     /// The exchanges in flight.

@@ -225,7 +225,7 @@ final class Http1ClientStream implements ClientStream {
         boolean chunked = !lengthKnown && !http10;
         endsWithConnection = !lengthKnown && http10;
         keepAlive &= (connection.state() == DownstreamState.RESPONSE || isChallengedWithinUpload())
-                && !closesAfterResponse(inSession && response.status == 401)
+                && !closesAfterResponse(isChallenged() || inSession && response.status == 401)
                 && !endsWithConnection;
         var out = output.startMessage(response.length + 128, bodyBytesHere);
         HttpHeadWriter.writeResponse(response, chunked, headEnd(), out);
@@ -235,10 +235,11 @@ final class Http1ClientStream implements ClientStream {
     /// A challenge of NTLM holds only on its connections, so the upload goes on (RFC 9110, 10.1.1). A client that has
     /// no session to lose, and waits for 100 Continue, is spared its body.
     private boolean isChallengedWithinUpload() {
-        return connection.state() == DownstreamState.BODY
-                && exchange != null
-                && exchange.summary().isChallenged()
-                && (inSession || !expectsContinue);
+        return connection.state() == DownstreamState.BODY && isChallenged() && (inSession || !expectsContinue);
+    }
+
+    private boolean isChallenged() {
+        return exchange != null && exchange.summary().isChallenged();
     }
 
     /// Called at the end of the response. Returns whether this stream will end the exchange, after the request's body.
@@ -247,9 +248,10 @@ final class Http1ClientStream implements ClientStream {
         return endsAfterUpload;
     }
 
+    /// The client must answer a `challenge` on this connection, so a close waits for the response to that answer.
     private boolean closesAfterResponse(boolean challenge) {
-        return context.stages().connection().closesAfterResponse()
-                || context.stages().dispatcher().endsSession(challenge);
+        return !challenge && context.stages().connection().closesAfterResponse()
+                || context.stages().dispatcher().endsSession(challenge && inSession);
     }
 
     private byte[] headEnd() {
