@@ -144,6 +144,28 @@ class RolloutRunSetupsIT {
         }
     }
 
+    @Test
+    @Tag("soak")
+    @Tag("rollouts")
+    void aStepDoesNotPassWhileTheStoreHidesTheOtherGatewaysAnswers() throws IOException, SQLException {
+        try (var server = TestPostgresql.start()) {
+            var store = TestPostgresql.url(server.createDatabase());
+            try (var _ = gateway("busy", listener, store).awaitReady();
+                    var idle = gateway("idle", ports.findFree(), store).awaitReady();
+                    var _ = new SteadyPosts(listener);
+                    var run = new ScriptedRolloutRun(idle.commandEnvironment(), "main --from main-2 --soak 10s")) {
+                run.awaitProgram();
+                run.endProgram(0);
+                run.awaitOutput("watching its answers");
+
+                server.kill();
+                second.status = 500;
+
+                assertThat(run.awaitExit(1)).contains("Stopped at main-2: the store is unavailable");
+            }
+        }
+    }
+
     private void breakTheFirst(GatewayProcess asked) throws IOException {
         try (var run = new ScriptedRolloutRun(asked.commandEnvironment(), "main --soak 0s --drain-timeout 2s")) {
             run.awaitProgram();

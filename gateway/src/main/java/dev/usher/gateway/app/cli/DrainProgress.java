@@ -77,7 +77,7 @@ record DrainProgress(JsonObject response) {
         return (caveat() + which + ADVICE).strip();
     }
 
-    private boolean isStoreUnavailable() {
+    boolean isStoreUnavailable() {
         return response.getBoolean("store_unavailable", false);
     }
 }

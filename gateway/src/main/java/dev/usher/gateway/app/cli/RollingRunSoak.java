@@ -63,6 +63,9 @@ final class RollingRunSoak {
             progress.accept("watching its answers for " + format(options.soak()));
             fault = soak(drainDeadline);
         }
+        if (fault == null && reporting().isStoreUnavailable()) {
+            throw new IOException("the store is unavailable, so its answers at other gateways cannot be judged");
+        }
         if (fault == null) {
             long requests = tally.requests(name);
             progress.accept(
