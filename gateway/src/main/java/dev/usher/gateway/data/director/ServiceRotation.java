@@ -129,6 +129,12 @@ public final class ServiceRotation {
         return byWeightsAndZones(fastEnough(endpoints.selectable(cluster.candidates())));
     }
 
+    /// Those that get requests while none is [#inRotation], without the silent ones.
+    public long lastResorts() {
+        return endpoints.selectable(
+                cluster.withHealth(cluster.candidates(), DirectorHealth.MOVED) | cluster.lastResorts());
+    }
+
     /// The Directors that keep their channels: also slow ones, and whatever they have failed meanwhile.
     public long channelOwners() {
         return byWeightsAndZones(answeringOrSlow());
@@ -147,7 +153,7 @@ public final class ServiceRotation {
         for (long bits = slow; bits != 0; bits &= bits - 1) {
             owners |= endpoints.selectable(Long.lowestOneBit(bits));
         }
-        return owners == 0 ? endpoints.selectable(moved | cluster.lastResorts()) : owners;
+        return owners == 0 ? lastResorts() : owners;
     }
 
     private long byWeights(long healthy) {

@@ -76,7 +76,8 @@ abstract class CopyQueue implements RelayGroup {
     final boolean hasDirector(AuthenticatedExchange original) {
         var copy = route(original);
         var service = copy == null ? null : state.clusters.service(copy.routed());
-        return service != null && service.rotation().inRotation() != 0;
+        return service != null
+                && (service.rotation().inRotation() != 0 || service.rotation().lastResorts() != 0);
     }
 
     private @Nullable Cluster cluster() {

@@ -198,6 +198,22 @@ class CollectorRestartIT {
     }
 
     @Test
+    void theOnlyDirectorOfACopyServesOnToo() throws IOException {
+        var listener = "target: {cluster: main, service: http, copy_to: {cluster: eu-west, service: http}}";
+        try (var gateway = collectors
+                .options(listener, onlyA("eu-west"), pool("main", "", collectors.directorB()))
+                .start()) {
+            collectors.stop(Stop.ANSWERS_503, gateway);
+
+            assertServedBy(b, gateway);
+
+            try (var copy = a.accept()) {
+                expect(copy, "GET / ");
+            }
+        }
+    }
+
+    @Test
     void aFallbackComesBeforeADirectorThatAnswersBadly() throws IOException {
         try (var gateway = collectors
                 .options(WITH_FALLBACK, onlyA("eu-west"), pool("spare", "", collectors.directorB()))
