@@ -56,7 +56,7 @@ record DirectorConditionRules(
                         && reported == DirectorRosterEntry.State.DRAINING)) {
             return status != null && status.inFlight() > 0
                     ? State.DRAINING.active("Finishes its requests and gets no new ones.")
-                    : State.DRAINED.inactive("Gets no traffic until the drain ends.");
+                    : State.DRAINED.inactive("Gets no traffic until the drain ends." + describeFailedChecks());
         }
         if (starting) {
             return State.STARTING.active("Waits for its health checks to pass.");
@@ -72,8 +72,10 @@ record DirectorConditionRules(
         if (status != null && !status.healthy() && !status.slow()) {
             return State.DOWN
                     .error(Condition.sentence(
-                            "Out of rotation",
-                            ADDRESS_AND_DETAIL.matcher(status.reason()).replaceFirst("$2 ($1)")))
+                            status.servesWhileEjected()
+                                    ? "Still gets traffic, but a service is ejected"
+                                    : "Out of rotation",
+                            reasonOf(status)))
                     .since(status.healthSinceEpochMillis());
         }
         if (reported == DirectorRosterEntry.State.UNHEALTHY) {
@@ -83,6 +85,16 @@ record DirectorConditionRules(
             return State.DISABLED.inactive("Its sidecar reports it as disabled.");
         }
         return byLink();
+    }
+
+    private String describeFailedChecks() {
+        return status != null && status.down()
+                ? " " + Condition.sentence("It fails its health checks", reasonOf(status))
+                : "";
+    }
+
+    private static String reasonOf(DirectorStatus status) {
+        return ADDRESS_AND_DETAIL.matcher(status.reason()).replaceFirst("$2 ($1)");
     }
 
     private Condition byLink() {

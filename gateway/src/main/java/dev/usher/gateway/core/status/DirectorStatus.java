@@ -71,6 +71,11 @@ public record DirectorStatus(
         return health.equals("unhealthy");
     }
 
+    /// Whether a service is ejected, while another one, or the same as a last resort, gets new exchanges.
+    public boolean servesWhileEjected() {
+        return health.equals("ejected") && rotation.weight() > 0;
+    }
+
     /// Whether it is slow and gets new exchanges all the same, as too few others are well.
     public boolean servesWhileSlow() {
         return slow() && rotation.weight() > 0;

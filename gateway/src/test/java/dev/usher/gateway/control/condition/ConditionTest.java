@@ -12,6 +12,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.gateway.core.status.DirectorRotationStatus;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.core.status.RolloutProgress;
+import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.membership.protocol.DirectorQuorum;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,17 @@ class ConditionTest {
         var condition = director(facts);
 
         assertThat(text(condition) + " " + condition.sinceEpochMillis()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            draining      | Gets no traffic until the drain ends.
+            draining down | Gets no traffic until the drain ends. It fails its health checks: No route (a:1).
+            down          | Out of rotation: No route (a:1).
+            ejected       | Still gets traffic, but a service is ejected: No route (a:1).
+            """)
+    void theReasonSaysWhatTheStateHides(String facts, String reason) {
+        assertThat(director(facts).reason()).isEqualTo(reason);
     }
 
     @ParameterizedTest
@@ -185,18 +197,19 @@ class ConditionTest {
     private static Condition director(String facts) {
         var words = List.of(facts.split(" ", -1));
         var name = ClusterFixtures.director(1);
+        var health = named(words, DirectorHealth.UP);
         var status = new DirectorStatus(
                 ClusterFixtures.CLUSTER,
                 name,
-                !words.contains("down") && !words.contains("slow"),
-                words.contains("slow") ? "slow" : "",
-                "",
+                health == DirectorHealth.UP,
+                health.label(),
+                "refused a:1, No route",
                 words.contains("busy") ? 1 : 0,
                 0,
                 0,
                 0,
                 2,
-                new DirectorRotationStatus(100, null, "", null));
+                new DirectorRotationStatus(health == DirectorHealth.DOWN ? 0 : 100, null, "", null));
         var step = new RolloutProgress.Step(name, words.contains("step"), "", 3);
         return new DirectorConditionRules(
                         named(words, Eligibility.ELIGIBLE),
