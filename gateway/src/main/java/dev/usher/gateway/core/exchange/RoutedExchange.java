@@ -60,8 +60,13 @@ public record RoutedExchange(
 
     /// At the route's first cluster.
     public RoutedExchange toFirst() {
+        return toFirst(accessCluster());
+    }
+
+    /// The same with another snapshot's version of that cluster.
+    public RoutedExchange toFirst(Cluster first) {
         return new RoutedExchange(
-                peer, listener, source, accessCluster(), target().first().service(), route, tokenWaived, null);
+                peer, listener, source, first, target().first().service(), route, tokenWaived, null);
     }
 
     /// What the gateway sets and removes in a request for this service.

@@ -60,6 +60,9 @@ public record Trouble(
     /// Messages are being set aside. The code of what their export has met follows.
     public static final String ASIDE = "aside_";
 
+    /// A deadline has ended a request before its answer. The code of the cause follows.
+    public static final String OVERDUE = "overdue_";
+
     /// Deleted from the spool by an operator.
     public static final String DISCARDED = "discarded";
 
@@ -136,7 +139,7 @@ public record Trouble(
             case DISK_FAILED -> GIVEN_UP;
             case NO_REQUEST -> RejectionCause.IDLE_TIMEOUT.code();
             case NOT_TLS, SLOW_HANDSHAKE -> RejectionCause.TLS_HANDSHAKE_FAILED.code();
-            default -> code;
+            default -> code.startsWith(OVERDUE) ? code.substring(OVERDUE.length()) : code;
         };
     }
 

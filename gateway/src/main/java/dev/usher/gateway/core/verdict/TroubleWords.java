@@ -80,6 +80,12 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                     "Directors of %s {refuse|refused} some messages (" + answer + ")",
                     "Read them with usher spool export --aside.");
         }
+        if (code.startsWith(Trouble.OVERDUE)) {
+            return new TroubleWords(
+                    Nature.TEMPORARY,
+                    "a drain, a reload or a stop {has cut|cut} requests to %s",
+                    "Allow more time with the drain's timeout, or with gateway.shutdown.drain_timeout.");
+        }
         if (code.startsWith(Trouble.STATUS)) {
             return new TroubleWords(
                     trouble.lost() ? Nature.FINAL : Nature.UNAVAILABLE,

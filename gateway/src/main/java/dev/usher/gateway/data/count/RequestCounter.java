@@ -135,13 +135,24 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
     private static String codeOf(CountedRequest request) {
         var cause = request.cause();
         if (cause != null) {
-            return cause.code();
+            return isOverdue(request, cause) ? Trouble.OVERDUE + cause.code() : cause.code();
         }
         var grpc = GrpcStatus.of(Objects.requireNonNullElse(request.grpcStatus(), 0));
         return switch (request.outcome()) {
             case ABANDONED -> request.isUploadCut() ? Trouble.UPLOAD_CUT : Trouble.ABANDONED;
             case PARTLY_REJECTED -> Trouble.SPANS_REJECTED;
             default -> Trouble.STATUS + (grpc == GrpcStatus.OK ? request.status() : grpc);
+        };
+    }
+
+    /// Whether a deadline took it from its Director, and its sender got an error in place of an answer. A stream has
+    /// been answered, and always ends at the deadline.
+    private static boolean isOverdue(CountedRequest request, RejectionCause cause) {
+        return switch (cause) {
+            case DIRECTOR_DRAINED, ROUTE_CHANGED, LISTENER_CHANGED, SHUTTING_DOWN ->
+                request.director() != null
+                        && ExchangeOutcome.ofAnswer(request.status(), null, false) != ExchangeOutcome.ACCEPTED;
+            default -> false;
         };
     }
 

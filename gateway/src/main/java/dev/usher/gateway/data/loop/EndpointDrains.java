@@ -50,6 +50,10 @@ public final class EndpointDrains {
         this.timeout = timeout;
     }
 
+    public Duration timeout() {
+        return timeout.get();
+    }
+
     /// To be called periodically for each live exchange.
     void review(RelayedExchange exchange, long nowNanos) {
         var slot = exchange.isLive() ? exchange.slot() : null;

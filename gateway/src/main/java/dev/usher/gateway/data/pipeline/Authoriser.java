@@ -14,6 +14,7 @@ import dev.usher.gateway.core.exchange.StageResult.Passed;
 import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
@@ -29,6 +30,7 @@ import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -254,6 +256,25 @@ public final class Authoriser implements RequestAuthoriser {
                 new Rejected<>(RejectionCause.ROUTE_CHANGED, routed);
             case Rejected<AuthenticatedExchange> rejected -> rejected;
         };
+    }
+
+    @Override
+    public Duration timeToFinish(AuthenticatedExchange previous) {
+        var before = previous.routed();
+        var access = before.toFirst(currentOrLast(before.accessCluster()));
+        var token = previous.token();
+        boolean admitted = currentOrLast(before.cluster()).enabled()
+                && access.cluster().enabled()
+                && AclStage.checkClusterAccess(access) == null
+                && TokenAuthenticationStage.authenticateAgain(access, token, listener.ticker.epochMillis())
+                        instanceof Passed(AuthenticatedExchange(var _, var current))
+                && (token == null || current == null || token.attributes().equals(current.attributes()));
+        return admitted ? state.drains.timeout() : Duration.ZERO;
+    }
+
+    /// A cluster that is gone may only have been renamed.
+    private Cluster currentOrLast(Cluster last) {
+        return Objects.requireNonNullElse(state.clusters.appliedSnapshot().cluster(last.name()), last);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RouteMatch;
@@ -20,12 +21,14 @@ import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.SampleExchanges;
+import dev.usher.gateway.testkit.SkippingTicker;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -154,16 +157,21 @@ class ReauthorisationIT {
     /// Its exchange has ended, although the rest of its body is still being received.
     @Test
     void anUploadThatWasCutIsNotCutAgainWhenItsRouteLeadsElsewhere() throws Exception {
-        try (var gateway = gateway(true, null);
+        var time = new FakeTicker();
+        try (var gateway = TestGatewayOptions.with(director)
+                        .listener("protocol: http")
+                        .token("good", "usher_good", Long.MAX_VALUE)
+                        .ticker(time)
+                        .start();
                 var withToken = upload(gateway, GOOD)) {
-            long changed = Ticker.system().epochMillis();
             gateway.changeListener(listener -> withRoute(listener, new ServiceName("other")));
             gateway.awaitReauthorised();
+            time.advance(Duration.ofMillis(29_700));
+            gateway.awaitPeriodicRun();
             gateway.changeCluster(tokens(true));
             assertThat(withToken.reply().code()).isEqualTo("token_revoked");
-            ConnectionFaults.await(
-                    "the time of an exchange whose route was changed is up",
-                    () -> Ticker.system().epochMillis() > changed + 800);
+            time.advance(Duration.ofMillis(800));
+            gateway.awaitPeriodicRun();
 
             assertThat(withToken.send("it").get("/").code()).isEqualTo("token_missing");
             assertThat(gateway.logEntries()).hasSize(2);
@@ -180,15 +188,16 @@ class ReauthorisationIT {
             stub.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nfirst\r\n");
             stub.awaitEnd();
         });
-        try (var gateway = TestGatewayOptions.with(slow).start();
+        try (var gateway = TestGatewayOptions.with(slow)
+                        .listener("protocol: http")
+                        .ticker(new SkippingTicker())
+                        .start();
                 var client = RawClient.connect(gateway.port()).send("GET / HTTP/1.1\r\nHost: a\r\n\r\n")) {
             ConnectionFaults.await("the request arrived", () -> slow.received().size() == 1);
-            long changed = Ticker.system().epochMillis();
             gateway.changeListener(listener -> withRoute(listener, new ServiceName("other")));
             gateway.awaitReauthorised();
-            ConnectionFaults.await(
-                    "the time of an exchange whose route was changed is up",
-                    () -> Ticker.system().epochMillis() > changed + 800);
+            gateway.passSilence(Duration.ofSeconds(31));
+            gateway.awaitPeriodicRun();
             mayAnswer.countDown();
 
             assertThat(client.readToEnd()).endsWith("5\r\nfirst\r\n");

@@ -10,9 +10,7 @@ import dev.usher.gateway.data.relay.http.message.BodySink;
 import dev.usher.gateway.data.relay.http.message.EchoMethods;
 import dev.usher.gateway.data.relay.http.message.ForwardedAddressParser;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
-import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RequestRule;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -25,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// live it can be cut: when its token is revoked, an allow-list forbids it, a drain reaches its deadline, or
 /// its Director falls silent. *Confined to one event loop.*
 public abstract class RelayedExchange {
-
-    /// How long a request, and then its response, may still take after the route was changed.
-    private static final long ROUTE_CHANGE_NANOS = Duration.ofMillis(300).toNanos();
 
     protected final ClientStream client;
     protected final ClientConnectionContext context;
@@ -281,7 +276,8 @@ public abstract class RelayedExchange {
     }
 
     private void onAuthorisedAgain(AuthenticatedExchange result) {
-        var before = authenticated().routed();
+        var previous = authenticated();
+        var before = previous.routed();
         var route = result.routed();
         routeChanged = !route.service().equals(before.service())
                 || !route.cluster().name().equals(before.cluster().name());
@@ -292,18 +288,15 @@ public abstract class RelayedExchange {
             // The stages have not checked whether the cluster of this draining WebSocket still allows it.
             cut(RejectionCause.ROUTE_CHANGED);
         } else if (routeChanged
-                || slot != null && (route.cluster().director(slot.director().name()) == null || hasOutdatedHeaders())) {
-            cutAfter(isWebSocket() ? 0 : ROUTE_CHANGE_NANOS, RejectionCause.ROUTE_CHANGED);
+                || slot != null
+                        && RouteChange.isOutdatedAt(
+                                slot.director().name(), request.head(), result, context.identities())) {
+            var timeToFinish = stages().authoriser().timeToFinish(previous);
+            long nanos = isWebSocket() ? 0 : RouteChange.nanosLeft(request, summary, isStream(), timeToFinish);
+            cutAfter(nanos, RejectionCause.ROUTE_CHANGED);
         } else {
             cancelObsoleteCut();
         }
-    }
-
-    /// A stream must not go on in the name of a tenant that its token no longer has.
-    private boolean hasOutdatedHeaders() {
-        var head = request.head();
-        return !head.identity.hasSameServiceHeaders(context.identities().of(authenticated(), head))
-                || !Objects.equals(head.rewrite, PathRewrite.of(authenticated(), head));
     }
 
     /// Ends a live exchange early. If its Director is lost, another one may get the request.
@@ -356,7 +349,8 @@ public abstract class RelayedExchange {
 
     /// Gives a response that has just begun its own time before a scheduled cut.
     void postponeCut() {
-        cutNanos = context.loop().clock.nanos() + ROUTE_CHANGE_NANOS;
+        long earliest = context.loop().clock.nanos() + RouteChange.NANOS_MIN;
+        cutNanos = earliest - cutNanos > 0 ? earliest : cutNanos;
     }
 
     /// Returns the cause of the scheduled cut if its time has come, once; else null.

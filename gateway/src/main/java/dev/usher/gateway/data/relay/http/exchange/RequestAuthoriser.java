@@ -9,6 +9,7 @@ import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether the requests of one connection are allowed, and to which cluster they go.
@@ -40,6 +41,12 @@ public interface RequestAuthoriser {
     /// @param previous the result of the last check
     StageResult<AuthenticatedExchange> authoriseAgain(
             AuthenticatedExchange previous, IpAddress source, RoutableRequest request, PresentedToken credential);
+
+    /// How long a request may go on as it began, after its route or service has changed. Zero if the cluster that
+    /// admitted it no longer does, or has changed the attributes of its token.
+    default Duration timeToFinish(AuthenticatedExchange previous) {
+        return Duration.ZERO;
+    }
 
     /// The same request at the fallback of its route; null if none can take it.
     @Nullable
