@@ -488,7 +488,7 @@ clusters:
       # this gateway, with a URI such as usher://eu-west/gateway/gateway-1 as alternative name. Required with TLS.
       # Default: none.
       certificate: "${file:certs/eu-west.crt}"
-      # Its private key: PEM, PKCS #8. Required with TLS. Default: none.
+      # Its private key: PEM, not encrypted. Required with TLS. Default: none.
       private_key: "${file:certs/eu-west.key}"
       # PEM. The CA that signed the sidecars' certificates. Without it, all share one key. Default: none.
       ca: "${file:certs/eu-west-ca.crt}"

@@ -25,7 +25,7 @@ cluster:
   revision: 7                         # revision of the cluster that this file describes; default 0
   # Mutual TLS 1.3 between sidecars and gateways, which then use the coordination port only. All share one certificate and
   # key; or, with a `ca`, each has a certificate signed by it, with its name as a URI among the alternative names:
-  # usher://eu-west/director/director-1. Keys are EC, or RSA with at least 2048 bits, in PKCS #8.
+  # usher://eu-west/director/director-1. Keys are EC, or RSA with at least 2048 bits.
   tls:
     enabled: false
     # certificate: "${file:certs/eu-west.crt}"      # PEM, required with TLS

@@ -455,6 +455,21 @@ tests:
               summary: "The rollout of east needs you: update_waiting."
               runbook_url: docs/operate/runbooks.md#usherrolloutstopped
 
+  - name: an expired certificate is refused, then replaced
+    interval: 1m
+    input_series:
+      - {series: 'usher_tls_certificate_refused{instance="a", certificate="a.crt", not_before="2020", not_after="2021"}', values: 1x4 stale}
+      - {series: 'usher_tls_certificate_refused{instance="a", certificate="a.crt", not_before="2020", not_after="2100"}', values: 0x9}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: UsherCertificateRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, certificate: a.crt, not_before: "2020", not_after: "2021"}
+            exp_annotations:
+              summary: "a keeps its old certificate, as a.crt is valid only from 2020 to 2021."
+              runbook_url: docs/operate/runbooks.md#ushercertificaterefused
+      - {eval_time: 7m, alertname: UsherCertificateRefused, exp_alerts: []}
+
   - name: a file is refused, then corrected
     interval: 1m
     input_series:

@@ -389,6 +389,16 @@ groups:
 
   - name: usher-4-what-expires
     rules:
+      - alert: UsherCertificateRefused
+        expr: max by (instance, certificate, not_before, not_after) (usher_tls_certificate_refused) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} keeps its old certificate, as {{ $labels.certificate }} is valid only from
+            {{ $labels.not_before }} to {{ $labels.not_after }}.
+          runbook_url: docs/operate/runbooks.md#ushercertificaterefused
+
       # The last quarter of the lifetime, at most three weeks: ACME clients renew with a third or 30 days left.
       # An older gateway has no `not_before`, so `unless` takes nothing away and the days alone decide.
       - alert: UsherCertificateExpiring

@@ -108,6 +108,7 @@ metrics:
   usher_stream_imbalance_ratio: The long-lived streams of the most loaded Director in rotation, divided by its fair share; 1 means that they are spread evenly.
   usher_tls_certificate_not_after_seconds: The time at which a certificate expires, in seconds since the epoch.
   usher_tls_certificate_not_before_seconds: The time from which a certificate is valid, in seconds since the epoch.
+  usher_tls_certificate_refused: 1 for a certificate that does not replace a valid one because of its dates, and 0 for a file in use.
   usher_tls_handshakes_total: The number of TLS handshakes with clients that have ended, by their result.
   usher_token_last_used_seconds: The time at which a valid token was last used, in seconds since the epoch, or 0 if it never was. At most 50 tokens of a cluster have a series.
   usher_token_not_after_seconds: The time at which a valid token expires, in seconds since the epoch. The 50 tokens of a cluster that expire first have a series.
@@ -131,6 +132,8 @@ labels:
   area: Whether a memory pool belongs to the `heap` or is `nonheap`.
   cause: Why a Director is down, in one word such as `timeout`, `ejected` or `sidecar_check`. It is empty in other conditions.
   certificate: The file of a certificate, or its place in the store, such as `cluster/NAME/authority`.
+  not_before: The time from which the certificate is valid, in UTC.
+  not_after: The time at which the certificate expires, in UTC.
   cluster: The name of a cluster. It is empty for requests that were refused before they had a route.
   code: The cause of a finding, as `usher status -o json` has it.
   code_class: The class of an HTTP status, such as `2xx`.

@@ -5,6 +5,7 @@ import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
+import dev.usher.gateway.app.reload.ServerCertificate;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.ReadinessCondition;
@@ -29,7 +30,6 @@ import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.token.TokenUseRecorder;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.net.CertificateLoadException;
-import dev.usher.gateway.data.net.ReloadableCertificates;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class AdminBuilder {
 
     private final StartupContext context;
-    private final @Nullable ReloadableCertificates certificates;
+    private final @Nullable ServerCertificate certificates;
     private final Vertx vertx;
     private final IncidentLog incidents;
 
@@ -57,7 +57,7 @@ final class AdminBuilder {
         var addresses = Stream.concat(
                 Stream.of(admin.address()),
                 Stream.ofNullable(context.configuration().metricsAddress()));
-        this.certificates = CertificateReloader.load(admin.tls());
+        this.certificates = ServerCertificate.load(admin.tls());
         this.vertx = EventLoopFactory.forManagementApi(context.startupSockets().sockets(), addresses.toList());
         context.onStop(() -> vertx.close().await());
         if (certificates != null) {
@@ -239,14 +239,13 @@ final class AdminBuilder {
 
     private AdminServer startServer(AdminApiDependencies api, CertificateReloader reloader) {
         var address = context.configuration().admin().address();
-        var files = context.configuration().admin().tls();
         var metrics = context.configuration().metricsAddress();
         var server = new CompletableFuture<AdminServer>();
         if (certificates != null) {
-            // Before the server reads the files, so that no change is missed. The reloader starts later.
+            // The reloader starts later.
             reloader.add("admin", certificates, () -> server.resultNow().reloadCertificate());
         }
-        var adminBinding = new AdminServerBinding(address.host(), address.port(), files);
+        var adminBinding = new AdminServerBinding(address.host(), address.port(), certificates);
         var metricsBinding = metrics == null ? null : AdminServerBinding.plainHttp(metrics.host(), metrics.port());
         server.complete(
                 AdminServer.start(vertx, adminBinding, metricsBinding, api).await());

@@ -6,8 +6,8 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.reload.CertificateReloader;
+import dev.usher.gateway.app.reload.ServerCertificate;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
-import dev.usher.gateway.control.certificate.CertificateFileOptions;
 import dev.usher.gateway.control.certificate.ServerChain;
 import dev.usher.gateway.control.channel.ControlChannelDependencies;
 import dev.usher.gateway.control.channel.ControlChannelServer;
@@ -25,7 +25,6 @@ import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
 import dev.usher.gateway.data.net.CertificateLoadException;
-import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +53,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private final SidecarDrainTargets drainTargets;
     private final StartupSockets startupSockets;
     private final Ticker ticker;
-    private final @Nullable ReloadableCertificates certificates;
+    private final @Nullable ServerCertificate certificates;
     private volatile @Nullable CertificateAuthority authority;
     private volatile @Nullable ControlChannelServer channel;
     private volatile @Nullable ServerChain chain;
@@ -79,7 +78,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
         this.ticker = ticker;
         this.drainTargets = drainTargets;
         var settings = configuration.control();
-        this.certificates = CertificateReloader.load(settings == null ? null : settings.tls());
+        this.certificates = ServerCertificate.load(settings == null ? null : settings.tls());
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
         if (settings != null) {
             warnOfNewAuthorities();
@@ -166,6 +165,7 @@ final class ControlChannelLifecycle implements AutoCloseable {
                     settings,
                     new ControlChannelDependencies(
                             name,
+                            Objects.requireNonNull(certificates),
                             signer,
                             stored.copyCache(),
                             stored.sharedStore() ? stored.store() : null,
@@ -244,22 +244,17 @@ final class ControlChannelLifecycle implements AutoCloseable {
 
     /// Open streams outlive a renewal, so a sidecar that refuses the new chain may notice only weeks later.
     private void warnOfNewAuthorities() {
-        var files = Objects.requireNonNull(configuration.control()).tls();
-        try {
-            var previous = chain;
-            var next = new ServerChain(new CertificateFileOptions(files).chain());
-            chain = next;
-            if (previous != null && !next.keepsAuthoritiesOf(previous)) {
-                LOG.log(
-                        Level.WARNING,
-                        "control.tls.cert_file has other authorities: issued by {0}, before by {1}. A sidecar whose"
-                                + " ca_file has only an old one is cut off when it next connects: add the root of the new"
-                                + " chain to that file. Sidecars that have this root need nothing.",
-                        next.issuer(),
-                        previous.issuer());
-            }
-        } catch (IOException | GeneralSecurityException _) {
-            // The file has changed again since it was loaded, and the next reload reports on it.
+        var previous = chain;
+        var next = new ServerChain(Objects.requireNonNull(certificates).get().chain());
+        chain = next;
+        if (previous != null && !next.keepsAuthoritiesOf(previous)) {
+            LOG.log(
+                    Level.WARNING,
+                    "control.tls.cert_file has other authorities: issued by {0}, before by {1}. A sidecar whose"
+                            + " ca_file has only an old one is cut off when it next connects: add the root of the new"
+                            + " chain to that file. Sidecars that have this root need nothing.",
+                    next.issuer(),
+                    previous.issuer());
         }
     }
 

@@ -20,11 +20,14 @@ import dev.usher.gateway.data.loop.EventLoopWatchdog;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ReloadableClientCertificate;
+import dev.usher.gateway.data.net.TicketSecrets;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.observability.RequestTracer;
 import dev.usher.gateway.data.policy.HeapUsage;
 import dev.usher.gateway.data.server.DataPlane;
+import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -61,7 +64,8 @@ final class DataPlaneBuilder {
         this.deviceAccounts = new DeviceAccounts(settings.deviceAccounts(), context.ticker());
         this.meters =
                 new GatewayMeters(ProgramFingerprint.version(), context.snapshots(), directorStates, deviceAccounts);
-        this.certificates = new CertificateReloader(meters);
+        var inherited = context.startupSockets().inheritedTls().ticketSecrets();
+        this.certificates = new CertificateReloader(meters, new TicketSecrets(new SecureRandom(), inherited));
         this.accessLog = AccessLog.open(context.configuration().log().accessLog());
         context.onStop(accessLog::close);
     }
@@ -131,7 +135,7 @@ final class DataPlaneBuilder {
             return null;
         }
         var certificate = ReloadableClientCertificate.open(files, SystemInstantSource.INSTANCE);
-        certificates.add("gateway.client_certificate", certificate, () -> {});
+        certificates.add(List.of("gateway.client_certificate"), certificate);
         return certificate;
     }
 

@@ -1,21 +1,26 @@
 package dev.usher.gateway.app;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.AlignedTimers;
 import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
+import dev.usher.gateway.app.takeover.TlsHandover;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.report.DirectorReporter;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.observability.GatewayMeters;
@@ -24,7 +29,9 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -118,6 +125,9 @@ final class Gateway {
         this.reloader = new ConfigurationReloader(
                 options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
         this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);
+        var valid = startupSockets.inheritedTls().certificates();
+        CertificateLoadException.throwIfAny(
+                "cannot take over: ", valid.refusals(certificateUses(), SystemInstantSource.INSTANCE.instant()));
         listen(context, options.beforeServing());
     }
 
@@ -198,7 +208,8 @@ final class Gateway {
     }
 
     /// Applies a reloaded configuration; if that throws, the old one again.
-    private synchronized void applyConfiguration(GatewayConfiguration next) throws IOException {
+    private synchronized void applyConfiguration(GatewayConfiguration next)
+            throws IOException, CertificateLoadException {
         control.reconciler().checkClusterNames(next);
         var users = operatorAccess.loadUsers(next.admin());
         var previous = configuration;
@@ -240,6 +251,19 @@ final class Gateway {
 
     Map<String, String> discoveryAnswers() {
         return control.discovery().answers();
+    }
+
+    TlsHandover tlsHandover() {
+        var now = SystemInstantSource.INSTANCE.instant();
+        return new TlsHandover(
+                ValidCertificates.among(certificateUses(), now),
+                data.certificates().ticketSecrets().current(now));
+    }
+
+    private List<CertificateUse> certificateUses() {
+        var uses = new ArrayList<>(data.certificates().uses());
+        uses.addAll(DirectorAuthorities.of(configuration.clusters()));
+        return uses;
     }
 
     DirectorReporter directorReporter() {

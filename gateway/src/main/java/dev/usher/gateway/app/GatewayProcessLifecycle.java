@@ -41,7 +41,8 @@ final class GatewayProcessLifecycle {
                 replaced,
                 gateway::discoveryAnswers,
                 gateway::takeoverProblem,
-                gateway.directorReporter()::answer);
+                gateway.directorReporter()::answer,
+                gateway::tlsHandover);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(
@@ -62,6 +63,7 @@ final class GatewayProcessLifecycle {
         stop.onStarted(() -> shutDown(afterStop));
         var predecessor = startupSockets.predecessor();
         if (predecessor != null) {
+            predecessor.forgetTicketSecrets();
             predecessor.replace(lost -> lost.addTo(gateway.meters()));
             takingOver = false;
         }

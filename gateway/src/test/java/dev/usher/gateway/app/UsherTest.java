@@ -52,6 +52,32 @@ class UsherTest {
     }
 
     @Test
+    void warnsOfCertificatesThatWouldTurnAllSendersAway() throws IOException {
+        var root = new TestCertificates();
+        var past = TestCertificates.NOT_BEFORE.plusSeconds(1);
+        root.issue(folder, "old", "EC", past);
+        Files.writeString(folder.resolve("ca.crt"), new TestCertificates("old", root, past).caPem());
+        var file = Files.writeString(folder.resolve("gateway.yaml"), """
+                version: 1
+                listeners:
+                  - name: in
+                    address: 127.0.0.1:0
+                    tls: {certificates: [{cert_file: old.crt, key_file: old.key}], client_ca_file: ca.crt}
+                    target: {cluster: main, service: http}
+                clusters:
+                  - {name: main, directors: ["127.0.0.1:1"], services: {http: {tls: {enabled: true, ca: "${file:ca.crt}"}}}}
+                """);
+
+        assertThat(usher("validate", file.toString())).as(err::toString).isZero();
+
+        assertThat(err.toString()
+                        .lines()
+                        .filter(line -> line.startsWith("warning: ") && line.contains("expired on " + past)))
+                .hasSize(3);
+        assertThat(err.toString()).contains("old.crt", "ca.crt", "cluster/main/service/http/ca");
+    }
+
+    @Test
     void acceptsTheFileOfASidecarWhoseEnrolmentKeyIsGone() throws IOException {
         var file = Files.writeString(
                 folder.resolve("sidecar.yaml"),

@@ -1,6 +1,10 @@
 package dev.usher.gateway.testkit;
 
+import dev.usher.foundation.crypto.CertifiedKey;
+import dev.usher.foundation.pem.KeyFile;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -21,6 +25,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -64,18 +69,22 @@ public final class TestCertificates {
 
     public TestCertificates() {
         this.name = new X500Name("CN=Usher Test Authority");
-        this.certificate = sign(name, keys, NOT_AFTER, true);
+        this.certificate = signAuthority(name, keys, NOT_AFTER);
     }
 
     /// An intermediate authority.
     public TestCertificates(String commonName, TestCertificates parent, Instant notAfter) {
         this.name = new X500Name("CN=" + commonName);
-        this.certificate = parent.sign(name, keys, notAfter, true);
+        this.certificate = parent.signAuthority(name, keys, notAfter);
     }
 
     /// A certificate with the name and key of `other`, signed by this authority.
     public X509Certificate crossSign(TestCertificates other) {
-        return sign(other.name, other.keys, NOT_AFTER, true);
+        return crossSign(other, NOT_AFTER);
+    }
+
+    public X509Certificate crossSign(TestCertificates other, Instant notAfter) {
+        return signAuthority(other.name, other.keys, notAfter);
     }
 
     public X509Certificate certificate() {
@@ -94,8 +103,14 @@ public final class TestCertificates {
     /// The same with a key of `algorithm`, `EC` or `RSA`, and a given expiry.
     public IssuedCertificate issue(
             Path directory, String fileName, String algorithm, Instant notAfter, String... hosts) {
+        return issue(directory, fileName, algorithm, new ValidityPeriod(NOT_BEFORE, notAfter), hosts);
+    }
+
+    /// @param algorithm also `P-384`, `P-521` or `Ed25519`
+    public IssuedCertificate issue(
+            Path directory, String fileName, String algorithm, ValidityPeriod validity, String... hosts) {
         var pair = generateKeys(algorithm);
-        var leaf = sign(new X500Name("CN=" + fileName), pair, notAfter, false, hosts);
+        var leaf = sign(new X500Name("CN=" + fileName), pair, validity, false, hosts);
         var crt = directory.resolve(fileName + ".crt");
         var key = directory.resolve(fileName + ".key");
         write(crt, pem(leaf) + pem(certificate));
@@ -171,7 +186,7 @@ public final class TestCertificates {
         }
     }
 
-    /// A TLS context for a server with a certificate that [#issue] wrote with an EC key. It trusts clients with a
+    /// A TLS context for a server with a certificate that [#issue] wrote. It trusts clients with a
     /// certificate of this authority.
     public SSLContext serverContext(IssuedCertificate issued) {
         try {
@@ -181,7 +196,8 @@ public final class TestCertificates {
             store.load(null, null);
             store.setKeyEntry(
                     "server",
-                    KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(pkcs8)),
+                    KeyFactory.getInstance(issued.leaf().getPublicKey().getAlgorithm())
+                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8)),
                     new char[0],
                     new Certificate[] {issued.leaf()});
             var keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -229,6 +245,17 @@ public final class TestCertificates {
         return text.toString();
     }
 
+    /// What the files hold now.
+    public static CertifiedKey read(CertificateFileSettings files) {
+        try {
+            var key = Pem.privateKey(Files.readString(files.key()));
+            var bundle = KeyFile.authoritiesIn(files.certificate());
+            return Objects.requireNonNull(CertifiedKey.find(key, bundle, NOT_BEFORE));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     public static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
@@ -247,22 +274,33 @@ public final class TestCertificates {
 
     private static KeyPair generateKeys(String algorithm) {
         try {
-            var generator = KeyPairGenerator.getInstance(algorithm);
-            generator.initialize(algorithm.equals("EC") ? 256 : 2048);
+            var generator = KeyPairGenerator.getInstance(algorithm.startsWith("P-") ? "EC" : algorithm);
+            generator.initialize(
+                    switch (algorithm) {
+                        case "EC" -> 256;
+                        case "P-384" -> 384;
+                        case "P-521" -> 521;
+                        case "Ed25519" -> 255;
+                        default -> 2048;
+                    });
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
     }
 
+    private X509Certificate signAuthority(X500Name subject, KeyPair subjectKeys, Instant notAfter) {
+        return sign(subject, subjectKeys, new ValidityPeriod(NOT_BEFORE, notAfter), true);
+    }
+
     private X509Certificate sign(
-            X500Name subject, KeyPair subjectKeys, Instant notAfter, boolean authority, String... hosts) {
+            X500Name subject, KeyPair subjectKeys, ValidityPeriod validity, boolean authority, String... hosts) {
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     name,
                     BigInteger.valueOf(serial.incrementAndGet()),
-                    Date.from(NOT_BEFORE),
-                    Date.from(notAfter),
+                    Date.from(validity.notBefore()),
+                    Date.from(validity.notAfter()),
                     subject,
                     subjectKeys.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(authority));

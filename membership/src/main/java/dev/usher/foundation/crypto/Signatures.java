@@ -7,6 +7,7 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 
 /// Generates keys, and signs with EC or RSA keys over SHA-256. *Stateless.*
@@ -47,6 +48,18 @@ public final class Signatures {
     public static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
         try {
             return key.getAlgorithm().equals(publicKey.getAlgorithm()) && verify(publicKey, sign(key));
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    public static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
+        if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
         } catch (GeneralSecurityException _) {
             return false;
         }

@@ -1,9 +1,12 @@
 package dev.usher.foundation.pem;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyStore;
@@ -21,28 +24,39 @@ import java.util.stream.Stream;
 /// what was found and expected, and have no part of a key or password. *Immutable.*
 public final class KeyFile {
 
+    private static final int AUTHORITIES_BYTES_MAX = 16 << 20;
     private static final String WRONG_PASSWORD = "wrong password, or damaged (expected: its password in `password`)";
     private static final String NO_PASSWORD = "the key is encrypted (expected: its password in `password`)";
 
-    /// One character for each byte.
+    /// PEM, or one character for each byte.
     private final String content;
 
     private final String password;
 
     /// @param password empty for none
     public KeyFile(byte[] content, String password) {
-        this.content = new String(content, ISO_8859_1);
+        var bytes = new String(content, ISO_8859_1);
+        // Windows PowerShell redirects output as UTF-16.
+        var text = bytes.startsWith("\377\376") || bytes.startsWith("\376\377") ? new String(content, UTF_16) : bytes;
+        this.content = text.contains("-----BEGIN ") ? Pem.withPlainLines(text) : bytes;
         this.password = password;
     }
 
-    /// At least one certificate, as [Pem#inChainOrder] sorts them.
-    public List<X509Certificate> chain() throws GeneralSecurityException {
+    /// The certificates in a file of authorities. Blocks.
+    public static List<X509Certificate> authoritiesIn(Path file) throws IOException, CertificateException {
+        try (var in = Files.newInputStream(file)) {
+            return new KeyFile(in.readNBytes(AUTHORITIES_BYTES_MAX), "").pemCertificates();
+        }
+    }
+
+    /// At least one certificate, in any order; of PKCS #12, those of its key.
+    public List<X509Certificate> bundle() throws GeneralSecurityException {
         if (isDer() && bareCertificates().isEmpty()) {
             return Stream.of(pkcs12Entry().getCertificateChain())
                     .map(X509Certificate.class::cast)
                     .toList();
         }
-        return Pem.inChainOrder(pemCertificates());
+        return pemCertificates();
     }
 
     /// At least one certificate, in the order of the file.
@@ -64,7 +78,7 @@ public final class KeyFile {
     /// Those of a file in DER or PKCS #7; none for any other file.
     private List<X509Certificate> bareCertificates() {
         try {
-            return isDer() || content.contains("-----BEGIN PKCS7-----")
+            return isDer() || content.contains("-----BEGIN ")
                     ? Pem.certificates(new ByteArrayInputStream(content.getBytes(ISO_8859_1)))
                     : List.of();
         } catch (CertificateException _) {

@@ -19,11 +19,10 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
@@ -82,7 +81,8 @@ public final class Pem {
     }
 
     public static List<X509Certificate> certificates(String text) throws CertificateException {
-        return certificates(new ByteArrayInputStream(text.getBytes(US_ASCII)));
+        return certificates(
+                new ByteArrayInputStream(withPlainLines(text).strip().getBytes(US_ASCII)));
     }
 
     /// Any number of certificates in PEM, DER or PKCS #7, in their order.
@@ -103,9 +103,8 @@ public final class Pem {
     /// The certificates of a file that may also have keys and comments. One that is cut off is an error.
     public static List<X509Certificate> certificatesAmongOtherBlocks(String text) throws CertificateException {
         var begin = "-----BEGIN " + CERTIFICATE + "-----";
-        // Files without a last line end may have been joined.
-        var bytes = text.replace("----------BEGIN", "-----\n-----BEGIN").getBytes(US_ASCII);
-        var ascii = new String(bytes, US_ASCII);
+        var ascii = withPlainLines(text);
+        var bytes = ascii.getBytes(US_ASCII);
         var found = new ArrayList<X509Certificate>();
         for (int at = ascii.indexOf(begin); at >= 0; at = ascii.indexOf(begin, at + 1)) {
             var rest = new ByteArrayInputStream(bytes, at, bytes.length - at);
@@ -114,25 +113,36 @@ public final class Pem {
         return found;
     }
 
-    /// Each certificate once, followed by its issuer. Certificates that do not form one chain are left as they are.
-    public static List<X509Certificate> inChainOrder(List<X509Certificate> certificates) {
-        for (var first : certificates) {
-            var rest = new LinkedHashSet<>(certificates);
-            var chain = new ArrayList<X509Certificate>();
-            var next = Optional.of(first);
-            while (next.isPresent()) {
-                chain.add(next.get());
-                rest.remove(next.get());
-                var issuer = next.get().getIssuerX500Principal();
-                next = rest.stream()
-                        .filter(each -> each.getSubjectX500Principal().equals(issuer))
-                        .findFirst();
-            }
-            if (rest.isEmpty()) {
-                return List.copyOf(chain);
-            }
+    /// Undoes what copying, joining and editors do to PEM: indentation, byte order marks, and other or lost line ends.
+    /// Drops the lines that are commented out.
+    static String withPlainLines(String text) {
+        return text.replaceAll("[^\\p{ASCII}]", " ")
+                .lines()
+                .map(String::trim)
+                .filter(line -> !line.startsWith("#"))
+                .flatMap(line -> line.contains("-----") ? splitAtMarkers(line) : Stream.of(line))
+                .map(String::trim)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static Stream<String> splitAtMarkers(String line) {
+        return line.replaceAll("-----BEGIN [A-Z0-9 ]+-----", "$0\n")
+                .replaceAll("-----END [A-Z0-9 ]+-----", "\n$0\n")
+                .lines()
+                .filter(part -> !part.isBlank());
+    }
+
+    /// `text` if gateways of every release read exactly these certificates from it, and otherwise a text from which
+    /// they do.
+    public static String portable(String text, List<X509Certificate> certificates) {
+        try {
+            return certificates(new ByteArrayInputStream(text.getBytes(US_ASCII)))
+                            .equals(certificates)
+                    ? text
+                    : format(certificates);
+        } catch (CertificateException _) {
+            return format(certificates);
         }
-        return certificates;
     }
 
     /// One certificate in DER or PEM.
@@ -158,33 +168,25 @@ public final class Pem {
 
     /// The first key in PKCS #8, else the first one in an older form.
     public static PrivateKey privateKey(String text) throws InvalidKeyException {
-        var block = blocks(text)
+        var plain = withPlainLines(text);
+        var block = blocks(plain)
                 .filter(each -> each.group(1).equals(PRIVATE_KEY) && isBase64(each))
                 .findFirst();
         try {
-            return privateKey(block.isPresent() ? decode(block.get()) : convertOlderKey(text));
+            return privateKey(block.isPresent() ? decode(block.get()) : convertOlderKey(plain));
         } catch (IllegalArgumentException _) {
             throw new InvalidKeyException("broken Base64 in the key (expected: PEM, BEGIN PRIVATE KEY)");
         }
     }
 
-    /// The key in the first block, in the only form that sidecars and gateways of every release read.
+    /// The key of a setting. Store it as [#format(Key)] writes it, which is the only form that every release reads.
     ///
     /// @throws IllegalArgumentException with what was found and expected
-    public static PrivateKey parsePkcs8Key(String text) {
-        var block = blocks(text)
-                .filter(each ->
-                        isBase64(each) && Character.isWhitespace(each.group(2).charAt(0)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unreadable (expected: a private key in PEM)"));
-        if (!block.group(1).equals(PRIVATE_KEY)) {
-            throw new IllegalArgumentException(
-                    block.group(1) + " (expected: an unencrypted PKCS #8 key, BEGIN PRIVATE KEY)");
-        }
+    public static PrivateKey parseKey(String text) {
         try {
-            return privateKey(decode(block));
-        } catch (InvalidKeyException _) {
-            throw new IllegalArgumentException("unknown key algorithm (expected: an EC or RSA key)");
+            return privateKey(text);
+        } catch (InvalidKeyException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 

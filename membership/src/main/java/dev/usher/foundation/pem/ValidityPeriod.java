@@ -17,6 +17,22 @@ public record ValidityPeriod(Instant notBefore, Instant notAfter) {
                 certificate.getNotAfter().toInstant());
     }
 
+    public boolean contains(Instant time) {
+        return !time.isBefore(notBefore) && time.isBefore(notAfter);
+    }
+
+    /// The part of this period that is also in `other`; it ends before it begins if there is none.
+    public ValidityPeriod within(ValidityPeriod other) {
+        return new ValidityPeriod(
+                notBefore.isAfter(other.notBefore) ? notBefore : other.notBefore,
+                notAfter.isBefore(other.notAfter) ? notAfter : other.notAfter);
+    }
+
+    /// What to say of a certificate outside this period.
+    public String asProblem() {
+        return "valid from " + notBefore + " to " + notAfter + " (expected: valid now)";
+    }
+
     /// Whether less than a quarter of the lifetime and less than three weeks are left; also true after the end. ACME
     /// clients renew earlier, with a third or 30 days left. `alerts.yaml` and the board have the same rule.
     public boolean isExpiring(Instant now) {

@@ -16,7 +16,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
@@ -383,8 +382,7 @@ final class ControlStreamClient {
                 .setUseAlpn(true)
                 .setSsl(true)
                 .setVerifyHost(true)
-                .setTrustOptions(
-                        new PemTrustOptions().addCertPath(gateway.caFile().toString()))
+                .setTrustOptions(new AuthorityFileOptions(gateway.caFile()))
                 .setConnectTimeout((int) CONNECT_TIMEOUT.toMillis())
                 .setHttp2KeepAliveTimeout(0);
         options.setSslHandshakeTimeout(HANDSHAKE_TIMEOUT.toMillis()).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);

@@ -47,7 +47,7 @@ public record SidecarClusterSettings(
                     "The certificate in PEM, required with TLS. Without `ca`, all sidecars and gateways share it. With `ca`, each has its own, with a URI such as `usher://eu-west/director/director-1` among its alternative names.");
     private static final Key<SecretText> PRIVATE_KEY = pem("private_key", true)
             .doc(
-                    "The key of the certificate in PEM and PKCS #8, required with TLS. It is an EC key, or an RSA key of at least 2048 bits.");
+                    "The key of the certificate in PEM, required with TLS. It is an EC key, or an RSA key of at least 2048 bits.");
     private static final Key<SecretText> CA =
             pem("ca", false).doc("The authority that has signed the certificates of the cluster, in PEM.");
     private static final Key<SecretText> ALSO_TRUSTED = pem("also_trusted", false)

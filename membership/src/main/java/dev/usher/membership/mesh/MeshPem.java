@@ -1,16 +1,16 @@
 package dev.usher.membership.mesh;
 
+import dev.usher.foundation.crypto.CertifiedKey;
 import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +39,18 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
     /// @param ca null when all nodes share one key
     public static MeshPem read(String certificate, String privateKey, @Nullable String ca, Ticker ticker) {
         var mistakes = new ArrayList<Mistake>();
-        var chain = parse("certificate", certificate, Pem::parseChain, mistakes);
-        var key = parse("private_key", privateKey, Pem::parsePkcs8Key, mistakes);
+        var bundle = parse("certificate", certificate, Pem::parseChain, mistakes);
+        var key = parse("private_key", privateKey, Pem::parseKey, mistakes);
         var caCertificates = ca == null ? List.<X509Certificate>of() : parse("ca", ca, Pem::parseChain, mistakes);
-        if (chain == null || key == null || caCertificates == null) {
+        if (bundle == null || key == null || caCertificates == null) {
+            return new MeshPem(null, mistakes);
+        }
+        var now = Instant.ofEpochMilli(ticker.epochMillis());
+        var chain = parse("certificate", bundle, all -> chainOf(key, all, now), mistakes);
+        if (chain == null) {
             return new MeshPem(null, mistakes);
         }
         var leaf = chain.getFirst();
-        var now = Date.from(Instant.ofEpochMilli(ticker.epochMillis()));
         checkValidity("certificate", leaf, now, mistakes);
         checkStrength(leaf, mistakes);
         checkOrder(chain, now, mistakes);
@@ -89,38 +93,42 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
     /// @throws IllegalArgumentException when a text cannot be parsed
     public static MeshCredentials keys(
             String certificate, String privateKey, @Nullable String ca, @Nullable String alsoTrusted) {
+        var key = Pem.parseKey(privateKey);
+        var now = Instant.ofEpochMilli(Ticker.system().epochMillis());
         return new MeshCredentials(
-                Pem.parseChain(certificate),
-                Pem.parsePkcs8Key(privateKey),
+                chainOf(key, Pem.parseChain(certificate), now),
+                key,
                 ca == null ? null : Pem.parseChain(ca).getFirst(),
                 alsoTrusted == null ? List.of() : Pem.parseChain(alsoTrusted));
     }
 
-    private static <T> @Nullable T parse(String key, String text, Function<String, T> parser, List<Mistake> mistakes) {
+    /// The bundle as it is if none of its certificates has the key.
+    private static List<X509Certificate> chainOf(PrivateKey key, List<X509Certificate> bundle, Instant now) {
+        var found = CertifiedKey.find(key, bundle, now);
+        return found == null ? bundle : found.chain();
+    }
+
+    private static <S, T> @Nullable T parse(String key, S input, Function<S, T> parser, List<Mistake> mistakes) {
         try {
-            return parser.apply(text);
+            return parser.apply(input);
         } catch (IllegalArgumentException e) {
             mistakes.add(new Mistake(key, String.valueOf(e.getMessage())));
             return null;
         }
     }
 
-    private static void checkValidity(String key, X509Certificate certificate, Date now, List<Mistake> mistakes) {
-        try {
-            certificate.checkValidity(now);
-        } catch (CertificateException _) {
-            mistakes.add(new Mistake(
-                    key,
-                    "valid from " + certificate.getNotBefore().toInstant() + " to "
-                            + certificate.getNotAfter().toInstant() + " (expected: valid now)"));
+    private static void checkValidity(String key, X509Certificate certificate, Instant now, List<Mistake> mistakes) {
+        var validity = ValidityPeriod.of(certificate);
+        if (!validity.contains(now)) {
+            mistakes.add(new Mistake(key, validity.asProblem()));
         }
     }
 
     /// Checks that each certificate is signed by the next one.
-    private static void checkOrder(List<X509Certificate> chain, Date now, List<Mistake> mistakes) {
+    private static void checkOrder(List<X509Certificate> chain, Instant now, List<Mistake> mistakes) {
         for (int i = 1; i < chain.size(); i++) {
             checkValidity("certificate", chain.get(i), now, mistakes);
-            if (!isIssuerOf(chain.get(i), chain.get(i - 1))) {
+            if (!Signatures.hasSigned(chain.get(i), chain.get(i - 1))) {
                 mistakes.add(new Mistake(
                         "certificate",
                         "certificate " + (i + 1) + " of " + chain.size()
@@ -148,7 +156,7 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
     }
 
     private static void checkIssuer(X509Certificate leaf, X509Certificate caCertificate, List<Mistake> mistakes) {
-        if (!isIssuerOf(caCertificate, leaf)) {
+        if (!Signatures.hasSigned(caCertificate, leaf)) {
             mistakes.add(new Mistake(
                     "certificate",
                     "not signed by ca (expected: signed by it directly, without intermediate certificates)"));
@@ -157,15 +165,6 @@ public record MeshPem(@Nullable MeshCredentials keys, List<Mistake> mistakes) {
                     "certificate",
                     "has no mesh identity (expected: one URI usher://CLUSTER/director/NAME or"
                             + " usher://CLUSTER/gateway/NAME among its alternative names, as there is a ca)"));
-        }
-    }
-
-    private static boolean isIssuerOf(X509Certificate authority, X509Certificate certificate) {
-        try {
-            certificate.verify(authority.getPublicKey());
-            return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
-        } catch (GeneralSecurityException _) {
-            return false;
         }
     }
 }

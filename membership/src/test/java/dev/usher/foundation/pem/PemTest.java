@@ -9,22 +9,20 @@ import org.junit.jupiter.api.Test;
 
 class PemTest {
     @Test
-    void aKeyIsFoundBehindOtherBlocksExceptWhereOlderReleasesWouldMissIt() throws GeneralSecurityException {
+    void aKeyIsFoundBehindOtherBlocks() throws GeneralSecurityException {
         var keys = Signatures.generateKeys();
         var text = "a comment\r\n" + Pem.format(keys.getPublic())
                 + Pem.format(keys.getPrivate()).replace("\n", "\r\n");
 
         assertThat(Pem.privateKey(text)).isEqualTo(keys.getPrivate());
-        assertThatThrownBy(() -> Pem.parsePkcs8Key(text)).hasMessageStartingWith("PUBLIC KEY (expected:");
     }
 
     @Test
-    void aKeyOnOneLineIsReadExceptWhereOlderReleasesWouldMissIt() throws GeneralSecurityException {
+    void aKeyOnOneLineIsRead() throws GeneralSecurityException {
         var key = Signatures.generateKeys().getPrivate();
         var text = Pem.format(key).replace("\n", "");
 
         assertThat(Pem.privateKey(text)).isEqualTo(key);
-        assertThatThrownBy(() -> Pem.parsePkcs8Key(text)).hasMessageStartingWith("unreadable");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.usher.membership.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import java.time.Instant;
 import java.util.List;
@@ -47,15 +48,17 @@ class MeshPemTest {
     }
 
     @Test
-    void unsupportedKeyFormatsAreNamed() {
+    void anEncryptedKeyIsNamed() {
         var keys = TestMeshAuthority.selfSigned("CN=cluster", "EC");
-        var sec1 = TestMeshAuthority.pem(keys.key()).replace("PRIVATE KEY", "EC PRIVATE KEY");
+        var sec1 = Pem.encode("EC PRIVATE KEY", new byte[16])
+                .replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: DES-EDE3-CBC,0011223344556677\n\n");
 
         var pem = MeshPem.read(TestMeshAuthority.pem(keys.chain().getFirst()), sec1, null, Ticker.system());
 
         assertThat(pem.mistakes())
                 .containsExactly(new MeshPem.Mistake(
-                        "private_key", "EC PRIVATE KEY (expected: an unencrypted PKCS #8 key, BEGIN PRIVATE KEY)"));
+                        "private_key",
+                        "the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)"));
     }
 
     @Test

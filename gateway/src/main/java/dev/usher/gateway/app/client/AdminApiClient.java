@@ -4,7 +4,7 @@ import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.crypto.JdkTls;
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.KeyFile;
 import dev.usher.foundation.time.Ticker;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -103,8 +102,8 @@ public final class AdminApiClient implements AutoCloseable {
     ///
     /// @param setting the flag or variable that names the file
     public static SSLContext trustOnly(String setting, String pemFile) {
-        try (var in = Files.newInputStream(Path.of(pemFile))) {
-            var trusted = Pem.certificates(in).stream()
+        try {
+            var trusted = KeyFile.authoritiesIn(Path.of(pemFile)).stream()
                     .filter(AdminApiClient::isValidNow)
                     .toList();
             if (trusted.isEmpty()) {

@@ -1,8 +1,6 @@
 package dev.usher.gateway.app.command;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.KeyFile;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
@@ -10,6 +8,7 @@ import dev.usher.membership.config.SidecarSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// Finds the files and folders of a configuration that a start could not use, and creates none. It does not check
 /// permissions to write, as the service may run as another user.
 final class PathCheck {
-
-    private static final int PEM_BYTES_MAX = 1 << 20;
 
     private PathCheck() {}
 
@@ -57,10 +54,9 @@ final class PathCheck {
     }
 
     private static boolean hasCertificate(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return !Pem.decodeAll(Pem.CERTIFICATE, new String(in.readNBytes(PEM_BYTES_MAX), US_ASCII))
-                    .isEmpty();
-        } catch (IOException | IllegalArgumentException _) {
+        try {
+            return !KeyFile.authoritiesIn(file).isEmpty();
+        } catch (IOException | CertificateException _) {
             return false;
         }
     }

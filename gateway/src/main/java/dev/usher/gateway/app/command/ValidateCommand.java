@@ -5,18 +5,25 @@ import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.control.issuer.IssuerFiles;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.gateway.data.net.CertificateWarnings;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.server.LinuxOnlySettings;
 import dev.usher.membership.config.SidecarSettings;
 import io.netty.channel.epoll.Epoll;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -94,30 +101,36 @@ public final class ValidateCommand extends BaseCommand {
     }
 
     /// What is wrong with the certificates and keys of listeners, management API and control channel, and with the
-    /// gateway's client certificate.
-    private static List<String> certificateProblems(GatewayConfiguration configuration) {
-        var all = new ArrayList<ListenerTlsSettings>();
-        configuration.listeners().stream()
-                .map(ListenerSettings::tls)
-                .filter(Objects::nonNull)
-                .forEach(all::add);
-        var control = configuration.control();
-        Stream.of(
-                        configuration.admin().tls(),
-                        control == null ? null : control.tls(),
-                        configuration.gateway().clientCertificate())
-                .filter(Objects::nonNull)
-                .map(files -> new ListenerTlsSettings(List.of(files), MinVersion.TLS_1_2))
-                .forEach(all::add);
+    /// gateway's client certificate. Prints the warnings.
+    private List<String> certificateProblems(GatewayConfiguration configuration) {
+        var now = Instant.ofEpochMilli(context().ticker().epochMillis());
         var problems = new ArrayList<String>();
-        for (var tls : all) {
+        var warnings = new LinkedHashSet<String>();
+        BiConsumer<ListenerTlsSettings, CertificateWarnings.Side> check = (tls, side) -> {
             try {
-                ReloadableCertificates.check(tls);
+                warnings.addAll(ReloadableCertificates.check(tls, side, now));
             } catch (CertificateLoadException e) {
                 problems.addAll(e.problems());
             }
-        }
+        };
+        var control = configuration.control();
+        Stream.of(
+                        configuration.listeners().stream()
+                                .map(ListenerSettings::tls)
+                                .filter(Objects::nonNull),
+                        alone(configuration.admin().tls()),
+                        alone(control == null ? null : control.tls()))
+                .flatMap(Function.identity())
+                .forEach(tls -> check.accept(tls, CertificateWarnings.Side.SERVER));
+        alone(configuration.gateway().clientCertificate())
+                .forEach(tls -> check.accept(tls, CertificateWarnings.Side.CLIENT));
+        warnings.addAll(CertificateWarnings.ofAuthorities(DirectorAuthorities.of(configuration.clusters()), now));
+        warnings.forEach(warning -> err().println("warning: " + warning));
         return problems;
+    }
+
+    private static Stream<ListenerTlsSettings> alone(@Nullable CertificateFileSettings files) {
+        return files == null ? Stream.empty() : Stream.of(new ListenerTlsSettings(List.of(files), MinVersion.TLS_1_2));
     }
 
     private static String count(int count, String noun) {

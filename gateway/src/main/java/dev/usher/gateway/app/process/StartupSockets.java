@@ -7,6 +7,7 @@ import dev.usher.gateway.app.takeover.InheritedSocketMatcher;
 import dev.usher.gateway.app.takeover.InheritedSocketMatcher.Origin;
 import dev.usher.gateway.app.takeover.Predecessor;
 import dev.usher.gateway.app.takeover.SocketActivation;
+import dev.usher.gateway.app.takeover.TlsHandover;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.net.ServerSockets;
 import java.io.IOException;
@@ -48,6 +49,10 @@ public record StartupSockets(
                 InheritedSocketMatcher.assign(
                         SocketActivation.descriptors(System.getenv()), Origin.SYSTEMD, configuration),
                 null);
+    }
+
+    public TlsHandover inheritedTls() {
+        return predecessor == null ? TlsHandover.NONE : predecessor.tls();
     }
 
     /// 0 unless it takes over.

@@ -1,14 +1,13 @@
 package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.log.ProblemMemory;
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
-import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.CertificatesFromFiles;
-import dev.usher.gateway.data.net.ReloadableCertificates;
+import dev.usher.gateway.data.net.TicketSecrets;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -21,11 +20,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.jspecify.annotations.Nullable;
 
 /// Reloads the certificates of all listeners, and the gateway's client certificate, within seconds after their files
 /// changed. Files that cannot be read change nothing and are logged; certificates that were read but could not be
-/// activated are tried again.
+/// activated are tried again, and so are those that were refused for their dates, when their time has come.
 /// *Thread-safe:* one monitor. It checks on a thread of its own, as activation may block.
 public final class CertificateReloader implements AutoCloseable {
 
@@ -37,42 +35,65 @@ public final class CertificateReloader implements AutoCloseable {
         void activate() throws IOException;
     }
 
+    /// @param place as in [CertificateUse#at]
     private record WatchedCertificates(
-            String name,
+            List<String> place,
             CertificatesFromFiles certificates,
             CertificateActivation activation,
-            ProblemMemory problems) {}
+            ProblemMemory problems) {
+
+        String name() {
+            return place.getFirst();
+        }
+
+        String describe(CertificateLoadException problem) {
+            return name() + ": certificates not reloaded, the old ones stay in use: " + problem.getMessage();
+        }
+    }
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("certificate-reload").factory());
     private final GatewayMeters meters;
+    private final TicketSecrets ticketSecrets;
 
     /// With the fingerprints of the files at the last check; none while they must be activated again.
     private final Map<WatchedCertificates, Map<Path, Object>> watched = new LinkedHashMap<>();
 
     /// Why the files of some are not in use.
-    private final Map<WatchedCertificates, String> unusable = new ConcurrentHashMap<>();
+    private final Map<WatchedCertificates, CertificateLoadException> unusable = new ConcurrentHashMap<>();
 
-    public CertificateReloader(GatewayMeters meters) {
+    public CertificateReloader(GatewayMeters meters, TicketSecrets ticketSecrets) {
         this.meters = meters;
+        this.ticketSecrets = ticketSecrets;
     }
 
-    /// Loads the one certificate of the management API or the control channel; null without `files`.
-    public static @Nullable ReloadableCertificates load(@Nullable CertificateFileSettings files)
-            throws CertificateLoadException {
-        return files == null
-                ? null
-                : ReloadableCertificates.open(
-                        new ListenerTlsSettings(List.of(files), ListenerTlsSettings.MinVersion.TLS_1_2),
-                        SystemInstantSource.INSTANCE);
+    public TicketSecrets ticketSecrets() {
+        return ticketSecrets;
     }
 
-    /// @param name what the certificates belong to, for the log
-    public synchronized void add(String name, CertificatesFromFiles certificates, CertificateActivation activation) {
-        watched.put(
-                new WatchedCertificates(name, certificates, activation, new ProblemMemory()),
+    /// @param place the names of what the certificates belong to; the first is for the log
+    public void add(List<String> place, CertificatesFromFiles certificates) {
+        watch(
+                new WatchedCertificates(place, certificates, () -> {}, new ProblemMemory()),
                 ConfigurationFileWatcher.fingerprints(certificates.files()));
+    }
+
+    public void add(String name, ServerCertificate certificate, CertificateActivation activation) {
+        watch(
+                new WatchedCertificates(List.of(name), certificate.loaded(), activation, new ProblemMemory()),
+                certificate.fingerprints());
+    }
+
+    private synchronized void watch(WatchedCertificates entry, Map<Path, Object> fingerprints) {
+        watched.put(entry, fingerprints);
         publishExpiry();
+    }
+
+    /// All certificates in use, each at its place.
+    public synchronized List<CertificateUse> uses() {
+        return watched.keySet().stream()
+                .flatMap(entry -> CertificateUse.at(entry.place, entry.certificates.uses()).stream())
+                .toList();
     }
 
     synchronized void remove(CertificatesFromFiles certificates) {
@@ -94,12 +115,18 @@ public final class CertificateReloader implements AutoCloseable {
     public List<String> problems() {
         return unusable.isEmpty()
                 ? List.of()
-                : unusable.values().stream().sorted().toList();
+                : unusable.entrySet().stream()
+                        .map(each -> each.getKey().describe(each.getValue()))
+                        .sorted()
+                        .toList();
     }
 
     private Map<Path, Object> reloadIfChanged(WatchedCertificates entry, Map<Path, Object> lastFingerprints) {
         var fingerprints = ConfigurationFileWatcher.fingerprints(entry.certificates.files());
-        if (fingerprints.equals(lastFingerprints)) {
+        var lastProblem = unusable.get(entry);
+        var now = SystemInstantSource.INSTANCE.instant();
+        boolean due = lastProblem == null ? entry.certificates.isOutdated(now) : lastProblem.isOutdated(now);
+        if (fingerprints.equals(lastFingerprints) && !due) {
             return fingerprints;
         }
         try {
@@ -108,16 +135,15 @@ public final class CertificateReloader implements AutoCloseable {
             publishExpiry();
             entry.activation.activate();
             entry.problems.forget();
-            LOG.log(Level.INFO, "{0}: certificates reloaded", entry.name);
+            LOG.log(Level.INFO, "{0}: certificates reloaded", entry.name());
         } catch (CertificateLoadException problem) {
-            unusable.put(
-                    entry,
-                    entry.name + ": certificates not reloaded, the old ones stay in use: " + problem.getMessage());
-            LOG.log(Level.WARNING, "{0}", unusable.get(entry));
+            unusable.put(entry, problem);
+            publishExpiry();
+            LOG.log(Level.WARNING, "{0}", entry.describe(problem));
         } catch (IOException problem) {
             var reason = String.valueOf(problem.getMessage());
             if (entry.problems.isNew(reason)) {
-                LOG.log(Level.WARNING, "{0}: the new certificates are not yet in use: {1}", entry.name, reason);
+                LOG.log(Level.WARNING, "{0}: the new certificates are not yet in use: {1}", entry.name(), reason);
             }
             return Map.of();
         }
@@ -141,5 +167,8 @@ public final class CertificateReloader implements AutoCloseable {
                     .forEach((file, validity) -> expiry.putIfAbsent(file.toString(), validity));
         }
         meters.certificates(expiry);
+        meters.refusedRenewals(unusable.values().stream()
+                .flatMap(problem -> problem.refused().stream())
+                .toList());
     }
 }

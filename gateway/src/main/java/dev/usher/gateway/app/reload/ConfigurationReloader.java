@@ -11,6 +11,8 @@ import dev.usher.gateway.app.takeover.ReloadResult.Outcome;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
 import dev.usher.gateway.control.issuer.IssuerFiles;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
+import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /// Reloads the configuration file when it changes, or on request. A configuration with a mistake, or with a
 /// change that needs a new process, is rejected completely.
@@ -44,12 +47,15 @@ public final class ConfigurationReloader implements AutoCloseable {
     /// The watcher is usually faster than an operator's `usher reload`, which then finds nothing to do.
     private String withoutChange = NO_CHANGE;
 
+    /// Null unless certificates made the last reload fail.
+    private @Nullable CertificateLoadException certificateProblem;
+
     private volatile ConfigurationLoadStatus status;
 
     /// Applies a configuration whose changes need no restart.
     public interface ConfigurationApplier {
         /// @throws IOException with the reason why nothing of it was applied
-        void apply(GatewayConfiguration next) throws IOException;
+        void apply(GatewayConfiguration next) throws IOException, CertificateLoadException;
     }
 
     /// @param current the configuration in use
@@ -70,7 +76,7 @@ public final class ConfigurationReloader implements AutoCloseable {
     /// Starts checking the file for changes.
     public void start() {
         new AlignedTimers(Timers.on(thread), ticker).every(CHECK_INTERVAL, () -> {
-            if (watcher.hasChanged()) {
+            if (watcher.hasChanged() || (certificateProblem != null && certificateProblem.isOutdated(now()))) {
                 reload();
             }
         });
@@ -99,13 +105,26 @@ public final class ConfigurationReloader implements AutoCloseable {
         return status;
     }
 
+    private Instant now() {
+        return Instant.ofEpochMilli(ticker.epochMillis());
+    }
+
+    private void setCertificateProblem(@Nullable CertificateLoadException problem) {
+        certificateProblem = problem;
+        meters.refusedInConfiguration(problem == null ? List.of() : problem.refused());
+    }
+
     private ReloadResult reload() {
+        setCertificateProblem(null);
         try {
             return applyIfReloadable(GatewayConfiguration.loadToRun(watcher.file(), IssuerFiles::problems));
         } catch (ConfigException mistakes) {
             return reject(
                     Outcome.REFUSED,
                     mistakes.mistakes().stream().map(ConfigMistake::toString).toList());
+        } catch (CertificateLoadException problem) {
+            setCertificateProblem(problem);
+            return reject(Outcome.REFUSED, problem.problems());
         } catch (IOException problem) {
             return reject(Outcome.REFUSED, List.of(String.valueOf(problem.getMessage())));
         } catch (RuntimeException problem) {
@@ -114,7 +133,8 @@ public final class ConfigurationReloader implements AutoCloseable {
         }
     }
 
-    private ReloadResult applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded) throws IOException {
+    private ReloadResult applyIfReloadable(LoadedConfig<GatewayConfiguration> loaded)
+            throws IOException, CertificateLoadException {
         loaded.warnings().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
         var next = loaded.value();
         var difference = ConfigurationDifference.between(current, next);
@@ -130,6 +150,8 @@ public final class ConfigurationReloader implements AutoCloseable {
         if (changes.isEmpty()) {
             changes = withoutChange;
         } else {
+            CertificateLoadException.throwIfAny(
+                    DirectorAuthorities.refusals(current.clusters(), next.clusters(), now()));
             applier.apply(next);
             current = next;
             withoutChange = changes + "; already applied at "

@@ -56,7 +56,8 @@ public final class DataPlaneListeners implements AutoCloseable {
     ///
     /// @param publishSnapshot runs when nothing else can fail any more
     /// @throws IOException with the reason why nothing was changed
-    public synchronized void replace(List<ListenerSettings> next, Runnable publishSnapshot) throws IOException {
+    public synchronized void replace(List<ListenerSettings> next, Runnable publishSnapshot)
+            throws IOException, CertificateLoadException {
         if (!listening) {
             throw new IOException("the gateway is shutting down");
         }
@@ -64,12 +65,7 @@ public final class DataPlaneListeners implements AutoCloseable {
             publishSnapshot.run();
             return;
         }
-        ListenerChange change;
-        try {
-            change = new ListenerChange(running, withLoweredSessions(next), dependencies);
-        } catch (CertificateLoadException problem) {
-            throw new IOException(problem.getMessage(), problem);
-        }
+        var change = new ListenerChange(running, withLoweredSessions(next), dependencies);
         change.bind();
         try {
             publishSnapshot.run();

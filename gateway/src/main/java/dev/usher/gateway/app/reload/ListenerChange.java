@@ -1,6 +1,8 @@
 package dev.usher.gateway.app.reload;
 
 import dev.usher.foundation.address.BindFailure;
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.core.config.listener.ListenerReload;
@@ -71,9 +73,10 @@ public final class ListenerChange {
             ending.remove(kept);
             planned.add(new Planned(settings, kept));
         }
+        var inUse = dependencies.certificateReloader.uses();
         try {
             for (var listener : planned) {
-                loadCertificates(listener);
+                loadCertificates(listener, inUse);
             }
         } catch (CertificateLoadException problem) {
             rollBack();
@@ -85,18 +88,32 @@ public final class ListenerChange {
         return ending.stream().filter(test).findFirst().orElse(null);
     }
 
-    private void loadCertificates(Planned listener) throws CertificateLoadException {
+    private void loadCertificates(Planned listener, List<CertificateUse> inUse) throws CertificateLoadException {
         var tls = listener.settings.tls();
         if (listener.kept != null
                 && Objects.equals(tls, listener.kept.settings().tls())) {
             listener.certificates = listener.kept.certificates();
         } else if (tls != null) {
-            listener.certificates = ReloadableCertificates.open(tls, SystemInstantSource.INSTANCE);
+            var reloader = dependencies.certificateReloader;
+            var place = placeOf(listener.settings);
+            var loaded = ReloadableCertificates.open(
+                    tls, SystemInstantSource.INSTANCE, listener.settings.name().value(), reloader.ticketSecrets());
+            listener.certificates = loaded;
             listener.loadedCertificates = true;
             // From now on, so that a file that changes before the commit is not missed.
-            dependencies.certificateReloader.add(
-                    "listener " + listener.settings.name(), listener.certificates, () -> {});
+            reloader.add(place, loaded);
+            var now = SystemInstantSource.INSTANCE.instant();
+            CertificateLoadException.throwIfAny(
+                    ValidCertificates.among(inUse, now).refusals(CertificateUse.at(place, loaded.uses()), now));
         }
+    }
+
+    /// A listener has the senders of an earlier one if it has that one's name or address.
+    private static List<String> placeOf(ListenerSettings settings) {
+        var name = "listener " + settings.name();
+        return settings.address().port() == 0
+                ? List.of(name)
+                : List.of(name, settings.address().toString());
     }
 
     /// @throws IOException naming the listener that could not be bound; then everything is as before

@@ -38,11 +38,13 @@ public final class Predecessor implements ReplacedProcess {
     private final AtomicBoolean awaitsQuestion = new AtomicBoolean();
 
     private volatile @Nullable String report;
+    private volatile TlsHandover tls;
 
     private Predecessor(Path socket, CommandConnection connection, JsonObject offer, List<Integer> descriptors) {
         this.socket = socket;
         this.connection = connection;
         this.canReport = offer.getBoolean("reports", false);
+        this.tls = TlsHandover.of(offer.getJsonObject("tls"));
         this.pid = offer.getLong("pid");
         this.discoveryAnswers = offer.getJsonObject("discovered", new JsonObject()).stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -101,6 +103,15 @@ public final class Predecessor implements ReplacedProcess {
 
     public Map<String, String> discoveryAnswers() {
         return discoveryAnswers;
+    }
+
+    public TlsHandover tls() {
+        return tls;
+    }
+
+    /// Once they are passed on, a copy here would outlast their rotation.
+    public void forgetTicketSecrets() {
+        tls = new TlsHandover(tls.certificates(), List.of());
     }
 
     public long pid() {

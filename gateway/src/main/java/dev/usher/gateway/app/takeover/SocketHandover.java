@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
 ///
 /// ```
-/// takeover {pid, systemd, receiver}  ->  {pid, sockets, reports}
+/// takeover {pid, systemd, receiver}  ->  {pid, sockets, reports, tls}
 /// socket, once for each              ->  {}, after its descriptor was sent to the receiver
 /// ready, once it accepts too         ->  {}: this process accepts nothing more, and finishes what it has
 /// {drains}, any number of times      ->  {report}: what it has in flight with the drained Directors
@@ -48,6 +48,7 @@ public final class SocketHandover {
     private final Supplier<Map<String, String>> discoveryAnswers;
     private final Supplier<Optional<String>> obstacle;
     private final UnaryOperator<JsonObject> reporter;
+    private final Supplier<TlsHandover> tls;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -66,7 +67,9 @@ public final class SocketHandover {
             CompletableFuture<Void> replaced,
             Supplier<Map<String, String>> discoveryAnswers,
             Supplier<Optional<String>> obstacle,
-            UnaryOperator<JsonObject> reporter) {
+            UnaryOperator<JsonObject> reporter,
+            Supplier<TlsHandover> tls) {
+        this.tls = tls;
         this.reporter = reporter;
         this.obstacle = obstacle;
         this.discoveryAnswers = discoveryAnswers;
@@ -144,7 +147,14 @@ public final class SocketHandover {
                 .put(
                         "addresses",
                         new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX))));
-        int bytes = offer.encode().length();
+        // Half of the room is left for discovery.
+        offer.put(
+                "tls",
+                tls.get()
+                        .toJson((CommandConnection.LINE_BYTES_MAX
+                                        - offer.encode().length())
+                                / 2));
+        int bytes = offer.toBuffer().length();
         for (var answer : discoveryAnswers.get().entrySet()) {
             bytes += JsonObject.of(answer.getKey(), answer.getValue()).encode().length();
             if (bytes < CommandConnection.LINE_BYTES_MAX) {

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.certificate;
 
-import java.security.GeneralSecurityException;
+import static dev.usher.foundation.crypto.Signatures.hasSigned;
+
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,17 +48,5 @@ public record ServerChain(List<X509Certificate> certificates) {
 
     private static boolean hasSignedAny(X509Certificate authority, List<X509Certificate> certificates) {
         return certificates.stream().anyMatch(each -> hasSigned(authority, each));
-    }
-
-    private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
-        if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-            return false;
-        }
-        try {
-            certificate.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false;
-        }
     }
 }

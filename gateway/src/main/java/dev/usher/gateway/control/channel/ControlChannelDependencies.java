@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.channel;
 
+import dev.usher.foundation.crypto.CertifiedKey;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param vertxFactory creates the channel's own instance of Vert.x
 public record ControlChannelDependencies(
         String gatewayName,
+        Supplier<CertifiedKey> certificate,
         CertificateAuthority authority,
         StoreCopyCache storeCopy,
         @Nullable Store sharedStore,

@@ -2,9 +2,9 @@ package dev.usher.gateway.control.channel;
 
 import com.google.protobuf.Message;
 import dev.usher.foundation.address.BindFailure;
+import dev.usher.foundation.crypto.CertifiedKey;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.membership.protocol.proto.Directive;
 import dev.usher.membership.protocol.proto.EnrolReply;
@@ -107,7 +107,8 @@ public final class ControlChannelServer {
             this.httpServer = ControlHttpServer.open(
                     vertx,
                     settings,
-                    Buffer.buffer(authority.authorityPem()),
+                    new ControlHttpServer.Credentials(
+                            dependencies.certificate(), Buffer.buffer(authority.authorityPem())),
                     CONNECTIONS_WITH_CERTIFICATE_MAX,
                     CONNECTIONS_WITHOUT_CERTIFICATE_MAX,
                     grpc);
@@ -127,16 +128,16 @@ public final class ControlChannelServer {
         return ServiceMethod.server(CONTROL, name, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(request));
     }
 
-    /// The files with the certificate chain that sidecars verify.
-    public CertificateFileSettings certificateFiles() {
-        return httpServer.settings().tls();
+    /// What sidecars verify.
+    public CertifiedKey certificate() {
+        return dependencies.certificate().get();
     }
 
     public int port() {
         return httpServer.port();
     }
 
-    /// Reads the certificate files again and uses them for new connections; open streams stay. Blocks.
+    /// Uses the current certificate for new connections; open streams stay. Blocks.
     ///
     /// @throws IOException when the new certificate is not in use
     public void reloadCertificate() throws IOException {

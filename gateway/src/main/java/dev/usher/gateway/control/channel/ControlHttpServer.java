@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.channel;
 
-import dev.usher.gateway.control.certificate.CertificateFileOptions;
+import dev.usher.foundation.crypto.CertifiedKey;
+import dev.usher.gateway.control.certificate.ServerKeyOptions;
 import dev.usher.gateway.core.config.process.ControlChannelSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -21,12 +22,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /// HTTP/2 server of the control channel, with limited connections and a certificate that can be reloaded.
 /// *Thread-safe,* as Vert.x's server is.
-///
-/// @param authorityPem the authority that signs the client certificates of sidecars
-record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, HttpServer server) {
+record ControlHttpServer(ControlChannelSettings settings, Credentials credentials, HttpServer server) {
 
     private static final System.Logger LOG = System.getLogger(ControlHttpServer.class.getName());
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
@@ -35,6 +35,9 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
     private static final long RELOAD_MAX_SECONDS = 10;
     private static final int BACKLOG = 1024;
     private static final int STREAMS_PER_CONNECTION = 8;
+
+    /// @param authorityPem the authority that signs the client certificates of sidecars
+    record Credentials(Supplier<CertifiedKey> own, Buffer authorityPem) {}
 
     /// Binds the listener and returns once it accepts connections. Blocks.
     ///
@@ -46,14 +49,14 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
     static ControlHttpServer open(
             Vertx vertx,
             ControlChannelSettings settings,
-            Buffer authorityPem,
+            Credentials credentials,
             int withCertificateMax,
             int withoutCertificateMax,
             Handler<HttpServerRequest> requestHandler) {
         var withCertificate = new ControlConcurrencyLimit("connections with a certificate", withCertificateMax);
         var withoutCertificate =
                 new ControlConcurrencyLimit("connections without a certificate", withoutCertificateMax);
-        var server = vertx.createHttpServer(options(settings, authorityPem))
+        var server = vertx.createHttpServer(options(settings, credentials))
                 .connectionHandler(connection -> {
                     var peer = ControlChannelPeer.of(connection);
                     var limit = peer.certificate() == null ? withoutCertificate : withCertificate;
@@ -73,19 +76,19 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
                 })
                 .listen()
                 .await();
-        return new ControlHttpServer(settings, authorityPem, server);
+        return new ControlHttpServer(settings, credentials, server);
     }
 
     int port() {
         return server.actualPort();
     }
 
-    /// Reads the certificate files again and uses them for new connections. Blocks.
+    /// Uses the current certificate for new connections. Blocks.
     void reloadCertificate() throws IOException {
         try {
-            // Forced, as Vert.x sees no change when the files have the same names.
+            // Forced, as Vert.x would ignore a second attempt with equal options.
             var reloaded =
-                    server.updateSSLOptions(options(settings, authorityPem).getSslOptions(), true);
+                    server.updateSSLOptions(options(settings, credentials).getSslOptions(), true);
             reloaded.await(RELOAD_MAX_SECONDS, TimeUnit.SECONDS);
         } catch (RuntimeException | TimeoutException problem) {
             throw new IOException(settings.tls().certificate() + " (" + problem.getMessage() + ")", problem);
@@ -96,7 +99,7 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
         return server.shutdown(STOP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private static HttpServerOptions options(ControlChannelSettings settings, Buffer authorityPem) {
+    private static HttpServerOptions options(ControlChannelSettings settings, Credentials credentials) {
         var options = new HttpServerOptions()
                 .setHost(settings.address().host())
                 .setPort(settings.address().port())
@@ -107,8 +110,8 @@ record ControlHttpServer(ControlChannelSettings settings, Buffer authorityPem, H
                 // Vert.x would let each connection send 16 MiB, also one without a certificate.
                 .setHttp2ConnectionWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE)
                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_PER_CONNECTION));
-        options.setKeyCertOptions(new CertificateFileOptions(settings.tls()))
-                .setTrustOptions(new PemTrustOptions().addCertValue(authorityPem))
+        options.setKeyCertOptions(ServerKeyOptions.of(credentials.own.get()))
+                .setTrustOptions(new PemTrustOptions().addCertValue(credentials.authorityPem))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT.toMillis())
                 .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)

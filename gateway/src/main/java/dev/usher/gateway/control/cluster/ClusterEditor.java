@@ -135,6 +135,7 @@ public final class ClusterEditor {
             var after = ClusterRules.update(context, row, body, tls, violations);
             if (after != null) {
                 after = secrets.seal(after, settings, violations);
+                tlsValidator.checkDirectorAuthorities(settings, after.settings(), violations);
                 OlderGatewayRule.check(gateways, settings, after.settings(), violations);
                 ClusterRules.addWarnings(context, after.settings(), tokensOf(records, name), violations);
             }

@@ -1,20 +1,26 @@
 package dev.usher.gateway.control.cluster;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.ClusterRequestBody;
 import dev.usher.gateway.control.store.SecretEncryptor;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
+import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshPem;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the TLS settings of clusters in API requests and encrypts private keys. Settings missing from
@@ -53,20 +59,42 @@ public final class ClusterTlsValidator {
         var cluster = body.name();
         var oldKey = tls.storedKey().isEmpty() || cluster == null ? "" : decrypt(encryptor, cluster, tls.storedKey());
         var key = tls.declaredKey() == null ? oldKey : tls.declaredKey().reveal();
-        checkCertificates(tls, key, violations);
+        var checked = checkCertificates(tls, key, violations);
+        if (checked == null || cluster == null) {
+            return new ClusterTls(
+                    tls.enabled(),
+                    tls.certificate(),
+                    tls.authorityCertificate(),
+                    null,
+                    tls.storedKey(),
+                    tls.otherTrustedCertificates());
+        }
+        // Released gateways may share the store, and read fewer forms.
+        boolean sameKey = !oldKey.isEmpty() && Pem.parseKey(oldKey).equals(checked.key());
         return new ClusterTls(
                 tls.enabled(),
-                tls.certificate(),
-                tls.authorityCertificate(),
+                Pem.portable(tls.certificate(), checked.chain()),
+                Pem.portable(
+                        tls.authorityCertificate(),
+                        Stream.ofNullable(checked.caCertificate()).toList()),
                 null,
-                key.equals(oldKey) || cluster == null ? tls.storedKey() : encrypt(cluster, key),
-                tls.otherTrustedCertificates());
+                sameKey ? tls.storedKey() : encrypt(cluster, Pem.format(checked.key())),
+                Pem.portable(tls.otherTrustedCertificates(), checked.alsoTrusted()));
     }
 
-    private void checkCertificates(ClusterTls tls, String key, RuleViolationCollector violations) {
+    void checkDirectorAuthorities(ClusterSettings before, ClusterSettings after, RuleViolationCollector violations) {
+        var now = Instant.ofEpochMilli(ticker.epochMillis());
+        for (var refusal : DirectorAuthorities.refusals(List.of(before), List.of(after), now)) {
+            violations.addAt(
+                    "services", Code.CERTIFICATE_REFUSED, refusal.certificate().problem());
+        }
+    }
+
+    /// Null if there are none, or if they have a mistake.
+    private @Nullable MeshCredentials checkCertificates(ClusterTls tls, String key, RuleViolationCollector violations) {
         var certificate = tls.certificate();
         if (tls.equals(ClusterTls.OFF)) {
-            return;
+            return null;
         }
         if (certificate.isEmpty()) {
             addMissing("certificate", violations);
@@ -74,13 +102,15 @@ public final class ClusterTlsValidator {
         if (key.isEmpty()) {
             addMissing("private_key", violations);
         }
-        if (!certificate.isEmpty() && !key.isEmpty()) {
-            MeshPem.read(certificate, key, ClusterTls.nullIfEmpty(tls.authorityCertificate()), ticker)
-                    .withAlsoTrusted(ClusterTls.nullIfEmpty(tls.otherTrustedCertificates()))
-                    .mistakes()
-                    .forEach(mistake ->
-                            violations.addAt("tls." + mistake.key(), Code.CERTIFICATE_REFUSED, mistake.problem()));
+        if (certificate.isEmpty() || key.isEmpty()) {
+            return null;
         }
+        var pem = MeshPem.read(certificate, key, ClusterTls.nullIfEmpty(tls.authorityCertificate()), ticker)
+                .withAlsoTrusted(ClusterTls.nullIfEmpty(tls.otherTrustedCertificates()));
+        pem.mistakes()
+                .forEach(mistake ->
+                        violations.addAt("tls." + mistake.key(), Code.CERTIFICATE_REFUSED, mistake.problem()));
+        return pem.keys();
     }
 
     private static void addMissing(String key, RuleViolationCollector violations) {

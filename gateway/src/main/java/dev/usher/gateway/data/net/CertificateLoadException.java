@@ -1,5 +1,8 @@
 package dev.usher.gateway.data.net;
 
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.ValidCertificates;
+import java.time.Instant;
 import java.util.List;
 
 /// Thrown when certificates cannot be loaded, with all problems found in them.
@@ -8,10 +11,16 @@ public final class CertificateLoadException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final transient List<String> problems;
+    private final transient List<ValidCertificates.Refusal> refusals;
 
     CertificateLoadException(List<String> problems) {
-        super(String.join("; ", problems));
+        this("", problems, List.of());
+    }
+
+    private CertificateLoadException(String prefix, List<String> problems, List<ValidCertificates.Refusal> refusals) {
+        super(prefix + String.join("; ", problems));
         this.problems = List.copyOf(problems);
+        this.refusals = List.copyOf(refusals);
     }
 
     CertificateLoadException(String problem) {
@@ -21,5 +30,29 @@ public final class CertificateLoadException extends Exception {
     /// One sentence for each problem; it names the file.
     public List<String> problems() {
         return problems;
+    }
+
+    public static void throwIfAny(List<ValidCertificates.Refusal> refusals) throws CertificateLoadException {
+        throwIfAny("", refusals);
+    }
+
+    /// @param prefix begins the message
+    public static void throwIfAny(String prefix, List<ValidCertificates.Refusal> refusals)
+            throws CertificateLoadException {
+        if (!refusals.isEmpty()) {
+            var problems =
+                    refusals.stream().map(each -> each.certificate().problem()).distinct();
+            throw new CertificateLoadException(prefix, problems.toList(), refusals);
+        }
+    }
+
+    /// The certificates that were refused for their dates.
+    public List<CertificateUse> refused() {
+        return refusals.stream().map(ValidCertificates.Refusal::certificate).toList();
+    }
+
+    /// Whether the same files may have another result by now.
+    public boolean isOutdated(Instant now) {
+        return refusals.stream().anyMatch(each -> !now.isBefore(each.until()));
     }
 }

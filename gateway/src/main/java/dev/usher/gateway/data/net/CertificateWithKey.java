@@ -1,63 +1,94 @@
 package dev.usher.gateway.data.net;
 
-import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.crypto.CertifiedKey;
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.KeyFile;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import org.jspecify.annotations.Nullable;
 
 /// A certificate chain and the private key of its first certificate; loading checks that they match.
 /// *Immutable.*
-record CertificateWithKey(ServedCertificate served, List<X509Certificate> chain, PrivateKey key) {
+///
+/// @param intermediate the issuer, unless the chain lacks it or it is a root. Peers have their own copy of a root, and
+/// often another path to the authorities further up, so the dates of those do not count.
+record CertificateWithKey(
+        ServedCertificate served,
+        CertifiedKey certified,
+        @Nullable X509Certificate intermediate) {
 
     private static final int DNS_NAME = 2;
 
-    static CertificateWithKey load(CertificateFileSettings files) throws CertificateLoadException {
-        var chain = TlsFiles.read(files.certificate(), files.revealPassword(), KeyFile::chain);
-        var key = TlsFiles.read(files.key(), files.revealPassword(), KeyFile::privateKey);
-        checkPair(files, chain, key);
-        checkChain(files, chain);
+    static CertificateWithKey load(CertificateFileSettings files, Instant now) throws CertificateLoadException {
+        var certified = read(files, now);
+        var chain = certified.chain();
         var leaf = chain.getFirst();
         var served = new ServedCertificate(
                 files.certificate(),
                 hostNames(leaf),
                 leaf.getNotBefore().toInstant(),
                 leaf.getNotAfter().toInstant());
-        return new CertificateWithKey(served, chain, key);
+        var intermediate = chain.stream()
+                .skip(1)
+                .findFirst()
+                .filter(issuer -> !issuer.getSubjectX500Principal().equals(issuer.getIssuerX500Principal()));
+        return new CertificateWithKey(served, certified, intermediate.orElse(null));
     }
 
-    private static void checkPair(CertificateFileSettings files, List<X509Certificate> chain, PrivateKey key)
-            throws CertificateLoadException {
-        for (int i = 0; i < chain.size(); i++) {
-            if (Signatures.isKeyPair(key, chain.get(i).getPublicKey())) {
-                if (i > 0) {
-                    throw new CertificateLoadException(files.certificate() + ": the key is that of certificate "
-                            + (i + 1) + " (expected: the key's own certificate first)");
-                }
-                return;
+    private static CertifiedKey read(CertificateFileSettings files, Instant now) throws CertificateLoadException {
+        var bundle = TlsFiles.read(files.certificate(), files.revealPassword(), KeyFile::bundle);
+        var key = TlsFiles.read(files.key(), files.revealPassword(), KeyFile::privateKey);
+        try {
+            var certified = CertifiedKey.find(key, bundle, now);
+            if (certified == null) {
+                throw new CertificateLoadException(files.key()
+                        + ": not the key of the certificate (expected: the key of " + files.certificate() + ")");
             }
+            return certified;
+        } catch (IllegalArgumentException problem) {
+            throw new CertificateLoadException(files.certificate() + ": " + problem.getMessage());
         }
-        throw new CertificateLoadException(
-                files.key() + ": not the key of the certificate (expected: the key of " + files.certificate() + ")");
     }
 
-    private static void checkChain(CertificateFileSettings files, List<X509Certificate> chain)
-            throws CertificateLoadException {
-        for (int i = 1; i < chain.size(); i++) {
-            var issuer = chain.get(i - 1).getIssuerX500Principal();
-            if (!chain.get(i).getSubjectX500Principal().equals(issuer)) {
-                throw new CertificateLoadException(files.certificate() + ": certificate " + (i + 1) + " is "
-                        + chain.get(i).getSubjectX500Principal() + " (expected: " + issuer + ", which issued the one "
-                        + "before)");
-            }
+    List<X509Certificate> chain() {
+        return certified.chain();
+    }
+
+    PrivateKey key() {
+        return certified.key();
+    }
+
+    /// When both it and its intermediate are valid.
+    ValidityPeriod validity() {
+        var own = new ValidityPeriod(served.notBefore(), served.notAfter());
+        return intermediate == null ? own : own.within(ValidityPeriod.of(intermediate));
+    }
+
+    /// @param isDefault whether a peer that names no server can get it
+    CertificateUse use(boolean isDefault) {
+        var purposes = new ArrayList<>(List.of("file " + served.file()));
+        for (var name : served.names()) {
+            Collections.addAll(purposes, "name " + name, key().getAlgorithm() + " " + name);
         }
+        if (isDefault) {
+            purposes.add("default");
+        }
+        var validity = validity();
+        var limit = intermediate == null || validity.equals(ValidityPeriod.of(chain().getFirst()))
+                ? ""
+                : " with its intermediate " + intermediate.getSubjectX500Principal();
+        return new CertificateUse(served.file() + limit, validity, purposes);
     }
 
     private static List<String> hostNames(X509Certificate leaf) throws CertificateLoadException {

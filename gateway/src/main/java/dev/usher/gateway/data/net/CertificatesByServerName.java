@@ -1,95 +1,74 @@
 package dev.usher.gateway.data.net;
 
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All certificates of a listener as loaded at one time, by server name.
 ///
-/// *Immutable,* except for the reference counts of its TLS contexts.
+/// *Immutable,* except for the reference counts and ticket keys of its TLS contexts.
 final class CertificatesByServerName {
 
     /// @param ocsp what to staple to a handshake; null for nothing
     record Entry(
             CertificateWithKey certificate,
             SslContext context,
-            @Nullable StapledOcspResponse ocsp) {}
+            @Nullable StapledOcspResponse ocsp,
+            SessionTicketKeys ticketKeys) {}
 
+    private final ListenerCertificateFiles files;
     private final List<Entry> entries = new ArrayList<>();
-    private final Map<String, Entry> byName = new HashMap<>();
-    private @Nullable ClientCertificateVerifier clientVerifier;
+    private final List<Entry> defaults = new ArrayList<>();
+    private final Map<String, List<Entry>> byName = new HashMap<>();
 
-    private CertificatesByServerName() {}
-
-    /// Loads and checks all certificates; on failure reports all problems and releases everything.
-    static CertificatesByServerName load(ListenerTlsSettings options) throws CertificateLoadException {
-        var loaded = new CertificatesByServerName();
+    /// @param listener the name to which TLS sessions are bound
+    /// @throws CertificateLoadException with all certificates that cannot be served; then everything is released
+    CertificatesByServerName(ListenerCertificateFiles files, ListenerTlsSettings options, String listener)
+            throws CertificateLoadException {
+        this.files = files;
         var problems = new ArrayList<String>();
-        try {
-            loaded.loadClientVerifier(options);
-        } catch (CertificateLoadException e) {
-            problems.addAll(e.problems());
-        }
-        for (var files : options.certificates()) {
+        var scope = SessionTicketKeys.scopeOf(listener, options, files.clientVerifier());
+        for (int i = 0; i < files.certificates().size(); i++) {
             try {
-                loaded.add(CertificateWithKey.load(files), files, options);
+                add(files.certificates().get(i), options.certificates().get(i).ocspResponse(), options, scope);
             } catch (CertificateLoadException e) {
                 problems.addAll(e.problems());
             }
         }
         if (!problems.isEmpty()) {
-            loaded.release();
+            release();
             throw new CertificateLoadException(problems);
         }
-        return loaded;
     }
 
-    /// The same certificates, with the client authorities and revocation lists that the files have now; null if those
-    /// are unusable.
-    @Nullable
-    CertificatesByServerName withCurrentClientVerifier(ListenerTlsSettings options) {
-        var loaded = new CertificatesByServerName();
-        try {
-            loaded.loadClientVerifier(options);
-            for (int i = 0; i < entries.size(); i++) {
-                loaded.add(entries.get(i).certificate, options.certificates().get(i), options);
-            }
-            return loaded;
-        } catch (CertificateLoadException _) {
-            loaded.release();
-            return null;
-        }
-    }
-
-    private void loadClientVerifier(ListenerTlsSettings options) throws CertificateLoadException {
-        var file = options.clientAuthorities();
-        if (file != null) {
-            clientVerifier = ClientCertificateVerifier.load(file, options.revocationLists());
-        }
-    }
-
-    private void add(CertificateWithKey certificate, CertificateFileSettings files, ListenerTlsSettings options)
+    private void add(CertificateWithKey certificate, @Nullable Path ocspFile, ListenerTlsSettings options, String scope)
             throws CertificateLoadException {
-        var ocspFile = files.ocspResponse();
         var ocsp = ocspFile == null
                 ? null
                 : StapledOcspResponse.load(ocspFile, certificate.chain().getFirst());
-        var context = ServerTlsContextFactory.create(certificate, options, clientVerifier, ocsp != null);
-        var entry = new Entry(certificate, context, ocsp);
+        var context = ServerTlsContextFactory.create(certificate, options, files.clientVerifier(), ocsp != null);
+        var names = certificate.served().names();
+        var entry = new Entry(certificate, context, ocsp, new SessionTicketKeys(context, scope, names));
         entries.add(entry);
-        certificate.served().names().forEach(name -> byName.putIfAbsent(name, entry));
+        names.forEach(
+                name -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry));
+        if (files.isDefault(certificate)) {
+            defaults.add(entry);
+        }
     }
 
-    /// Null if clients are not asked for a certificate.
-    @Nullable
-    ClientCertificateVerifier clientVerifier() {
-        return clientVerifier;
+    ListenerCertificateFiles files() {
+        return files;
     }
 
     boolean hasSingle() {
@@ -100,16 +79,37 @@ final class CertificatesByServerName {
         return entries.stream().map(entry -> entry.certificate.served()).toList();
     }
 
-    /// The entry for `host`: that of the first certificate with exactly this name, else with a wildcard
-    /// in place of its first label, else the first of all.
-    Entry entryFor(@Nullable String host) {
-        var fallback = entries.getFirst();
-        if (host == null) {
-            return fallback;
+    /// The first entry for `host` that the client can use and that is valid, else the first that it can use. If it can
+    /// use none of them, one for another name is its only chance.
+    Entry entryFor(@Nullable String host, Predicate<PublicKey> usable, Instant now) {
+        if (hasSingle()) {
+            return entries.getFirst();
         }
+        var named = named(host);
+        Predicate<Entry> suits =
+                entry -> usable.test(entry.certificate.chain().getFirst().getPublicKey());
+        return named.stream()
+                .filter(suits)
+                .filter(entry -> entry.certificate.validity().contains(now))
+                .findFirst()
+                .or(() -> Stream.concat(named.stream(), entries.stream())
+                        .filter(suits)
+                        .findFirst())
+                .orElse(named.getFirst());
+    }
+
+    /// Those with exactly this name, then those with a wildcard in place of its first label; the defaults if there are
+    /// none.
+    private List<Entry> named(@Nullable String host) {
+        if (host == null) {
+            return defaults;
+        }
+        var named = new ArrayList<>(byName.getOrDefault(host, List.of()));
         int dot = host.indexOf('.');
-        var wildcard = dot > 0 ? byName.getOrDefault("*" + host.substring(dot), fallback) : fallback;
-        return byName.getOrDefault(host, wildcard);
+        if (dot > 0) {
+            named.addAll(byName.getOrDefault("*" + host.substring(dot), List.of()));
+        }
+        return named.isEmpty() ? defaults : named;
     }
 
     /// Releases the contexts; each is freed when its last connection is closed.

@@ -1,7 +1,9 @@
 package dev.usher.gateway.data.net;
 
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.ValidityPeriod;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +16,12 @@ public interface CertificatesFromFiles {
     /// The certificates in use.
     List<ServedCertificate> served();
 
+    /// The certificates and authorities in use, with their purposes.
+    List<CertificateUse> uses();
+
+    /// Whether the same files may give another chain by now.
+    boolean isOutdated(Instant now);
+
     /// For the file of authorities that clients are verified with, if there is one: that of the last to expire.
     default Map<Path, ValidityPeriod> authorityValidity() {
         return Map.of();
@@ -21,6 +29,6 @@ public interface CertificatesFromFiles {
 
     /// Loads all files again and uses their certificates for new connections.
     ///
-    /// @throws CertificateLoadException with all problems; then nothing has changed
+    /// @throws CertificateLoadException with all problems; the certificates that they concern stay as they were
     void reload() throws CertificateLoadException;
 }

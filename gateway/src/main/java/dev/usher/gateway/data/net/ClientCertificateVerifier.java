@@ -1,21 +1,27 @@
 package dev.usher.gateway.data.net;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usher.foundation.crypto.JdkTls;
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.foundation.pem.ValidityPeriod;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.CRLReason;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateRevokedException;
 import java.security.cert.X509CRL;
+import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,11 +47,13 @@ public final class ClientCertificateVerifier implements X509TrustManager {
     private static final Logger LOG = System.getLogger(ClientCertificateVerifier.class.getName());
     private static final int LIST_BYTES_MAX = 16 << 20;
 
+    private final Path authorityFile;
     private final List<X509Certificate> authorities;
     private final List<X509CRL> lists;
     private final X509TrustManager pathValidator;
 
-    private ClientCertificateVerifier(List<X509Certificate> authorities, List<X509CRL> lists) {
+    private ClientCertificateVerifier(Path authorityFile, List<X509Certificate> authorities, List<X509CRL> lists) {
+        this.authorityFile = authorityFile;
         this.authorities = authorities;
         this.lists = lists;
         this.pathValidator = JdkTls.trusting(authorities);
@@ -55,7 +63,36 @@ public final class ClientCertificateVerifier implements X509TrustManager {
     static ClientCertificateVerifier load(Path authorityFile, @Nullable Path listFile) throws CertificateLoadException {
         var authorities = TlsFiles.readCertificates(authorityFile);
         var lists = listFile == null ? List.<X509CRL>of() : readLists(listFile, authorities);
-        return new ClientCertificateVerifier(authorities, lists);
+        return new ClientCertificateVerifier(authorityFile, authorities, lists);
+    }
+
+    /// The same authorities, with those lists of `newer` that they have signed. An authority without one keeps its own.
+    ClientCertificateVerifier withListsOf(ClientCertificateVerifier newer) {
+        var merged = new LinkedHashSet<X509CRL>();
+        for (var authority : authorities) {
+            var source = newer.lists.stream().anyMatch(list -> hasSigned(authority, list)) ? newer.lists : lists;
+            source.stream().filter(list -> hasSigned(authority, list)).forEach(merged::add);
+        }
+        return new ClientCertificateVerifier(authorityFile, authorities, List.copyOf(merged));
+    }
+
+    List<CertificateUse> uses() {
+        return CertificateUse.ofAuthorities(authorityFile.toString(), authorities);
+    }
+
+    /// Adds all that decides whom it accepts. A list that is issued again with the same entries adds the same.
+    void addTo(MessageDigest digest) {
+        digest.update(Pem.format(authorities).getBytes(UTF_8));
+        for (var list : lists) {
+            var revoked = list.getRevokedCertificates();
+            if (revoked != null) {
+                digest.update(list.getIssuerX500Principal().getEncoded());
+                revoked.stream()
+                        .map(X509CRLEntry::getSerialNumber)
+                        .sorted()
+                        .forEach(serial -> digest.update((serial + ",").getBytes(UTF_8)));
+            }
+        }
     }
 
     private static List<X509CRL> readLists(Path file, List<X509Certificate> authorities)

@@ -1,5 +1,8 @@
 package dev.usher.gateway.data.net;
 
+import dev.usher.foundation.crypto.CertifiedKey;
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import io.netty.buffer.ByteBufAllocator;
@@ -13,6 +16,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,8 +33,10 @@ import org.jspecify.annotations.Nullable;
 /// A reload loads and checks everything before anything changes: either all new connections get the new
 /// certificates, or they keep the old ones and the caller gets the error. Usable client authorities and revocation
 /// lists apply in both cases. Open connections keep the certificate they began with.
-/// An expired certificate is served nevertheless, with a warning: many Agents do not check
-/// it, and those that do report it.
+///
+/// A file that [ValidCertificates] refuses holds up no other. Without a valid one, an expired certificate is served
+/// with
+/// a warning: many Agents do not check it, and those that do report it.
 ///
 /// *Thread-safe:* one volatile reference. If a reload releases a context just when a connection takes it,
 /// its reference count shows that, and the connection takes the new one.
@@ -40,17 +46,22 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     private final ListenerTlsSettings options;
     private final InstantSource clock;
+    private final String listener;
+    private final TicketSecrets secrets;
     private volatile @Nullable CertificatesByServerName current;
     private volatile @Nullable ClientCertificateVerifier clientVerifier;
 
-    private ReloadableCertificates(ListenerTlsSettings options, InstantSource clock, CertificatesByServerName initial) {
+    private ReloadableCertificates(
+            ListenerTlsSettings options, InstantSource clock, String listener, TicketSecrets secrets) {
         this.options = options;
         this.clock = clock;
-        use(initial);
+        this.listener = listener;
+        this.secrets = secrets;
     }
 
-    private void use(CertificatesByServerName loaded) {
-        var verifier = loaded.clientVerifier();
+    private void use(ListenerCertificateFiles files) throws CertificateLoadException {
+        var loaded = new CertificatesByServerName(files, options, listener);
+        var verifier = files.clientVerifier();
         var earlier = clientVerifier;
         if (verifier != null && earlier != null) {
             verifier.warnOfListsOlderThan(earlier);
@@ -58,7 +69,7 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         // First, so that a connection whose handshake used the old one is checked again.
         current = loaded;
         clientVerifier = verifier;
-        warnOfInvalidDates(loaded.served(), clock.instant());
+        warn(files.warnings(CertificateWarnings.Side.SERVER, clock.instant()));
         if (verifier != null) {
             verifier.warnOfOldLists(clock.instant());
         }
@@ -66,35 +77,79 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     /// Loads and checks all certificates of `options`.
     ///
-    /// @param clock for warnings about expired certificates
+    /// @param listener its name; TLS sessions pass between instances with the same name and `secrets`
     /// @throws CertificateLoadException with all problems of all certificates
-    public static ReloadableCertificates open(ListenerTlsSettings options, InstantSource clock)
+    public static ReloadableCertificates open(
+            ListenerTlsSettings options, InstantSource clock, String listener, TicketSecrets secrets)
             throws CertificateLoadException {
-        return new ReloadableCertificates(options, clock, CertificatesByServerName.load(options));
+        var certificates = new ReloadableCertificates(options, clock, listener, secrets);
+        certificates.use(ListenerCertificateFiles.read(options, clock.instant()));
+        return certificates;
     }
 
-    /// Loads and checks all certificates of `options` without serving them.
+    /// The same, with TLS sessions that no other instance resumes.
+    public static ReloadableCertificates open(ListenerTlsSettings options, InstantSource clock)
+            throws CertificateLoadException {
+        return open(options, clock, "", new TicketSecrets(new SecureRandom(), List.of()));
+    }
+
+    /// Loads and checks all certificates of `options` without serving them, and returns the warnings.
     ///
     /// @throws CertificateLoadException with all problems of all certificates
-    public static void check(ListenerTlsSettings options) throws CertificateLoadException {
-        CertificatesByServerName.load(options).release();
+    public static List<String> check(ListenerTlsSettings options, CertificateWarnings.Side side, Instant now)
+            throws CertificateLoadException {
+        var files = ListenerCertificateFiles.read(options, now);
+        new CertificatesByServerName(files, options, "").release();
+        return files.warnings(side, now);
     }
 
     @Override
     public synchronized void reload() throws CertificateLoadException {
-        var previous = loaded();
+        List<ValidCertificates.Refusal> refusals;
         try {
-            use(CertificatesByServerName.load(options));
-            previous.release();
+            refusals = replaceBy(ListenerCertificateFiles.read(options, clock.instant()));
         } catch (CertificateLoadException problem) {
-            // A revocation must not wait for a renewal that is half done.
-            var partly = previous.clientVerifier() == null ? null : previous.withCurrentClientVerifier(options);
-            if (partly != null) {
-                use(partly);
-                previous.release();
-            }
+            reloadClientVerifier();
             throw problem;
         }
+        CertificateLoadException.throwIfAny(refusals);
+    }
+
+    /// A revocation must not wait for a renewal that is half done.
+    private void reloadClientVerifier() {
+        try {
+            if (clientVerifier != null) {
+                replaceBy(loaded().files().withCurrentClientVerifier(options));
+            }
+        } catch (CertificateLoadException _) {
+            // The reload that has failed names these files too.
+        }
+    }
+
+    /// Returns what it has left out.
+    private List<ValidCertificates.Refusal> replaceBy(ListenerCertificateFiles next) throws CertificateLoadException {
+        var previous = loaded();
+        var now = clock.instant();
+        var refusals = ValidCertificates.among(uses(), now).refusals(next.uses(), now);
+        use(next.without(refusals, previous.files()));
+        previous.release();
+        return refusals;
+    }
+
+    @Override
+    public List<CertificateUse> uses() {
+        return loaded().files().uses();
+    }
+
+    @Override
+    public boolean isOutdated(Instant now) {
+        return loaded().files().certificates().stream()
+                .anyMatch(each -> each.certified().isOutdated(now));
+    }
+
+    /// The first of the certificates in use.
+    public CertifiedKey first() {
+        return loaded().files().certificates().getFirst().certified();
     }
 
     /// Null if clients are not asked for a certificate. Also answers after [#close].
@@ -120,7 +175,7 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     @Override
     public Map<Path, ValidityPeriod> authorityValidity() {
         var file = options.clientAuthorities();
-        var verifier = loaded().clientVerifier();
+        var verifier = loaded().files().clientVerifier();
         return file == null || verifier == null ? Map.of() : Map.of(file, verifier.validity());
     }
 
@@ -147,22 +202,25 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     ChannelHandler tlsHandler(ByteBufAllocator allocator, long timeoutMillis) {
         return loaded().hasSingle()
-                ? tlsHandler(null, allocator, timeoutMillis)
+                ? tlsHandler(null, OfferedAlgorithms.NONE, allocator, timeoutMillis)
                 : new CertificateSelectionHandler(this, timeoutMillis);
     }
 
-    SslHandler tlsHandler(@Nullable String host, ByteBufAllocator allocator, long timeoutMillis) {
+    SslHandler tlsHandler(
+            @Nullable String host, OfferedAlgorithms offered, ByteBufAllocator allocator, long timeoutMillis) {
+        var now = clock.instant();
         CertificatesByServerName.Entry entry;
         SslContext context;
         do {
-            entry = loaded().entryFor(host);
+            entry = loaded().entryFor(host, key -> offered.canUse(key, options.ciphers()), now);
             context = tryRetain(entry.context());
         } while (context == null);
         try {
+            entry.ticketKeys().update(secrets.current(now));
             var handler = context.newHandler(allocator);
             handler.setHandshakeTimeoutMillis(timeoutMillis);
             var ocsp = entry.ocsp();
-            if (ocsp != null && clock.instant().isBefore(ocsp.nextUpdate())) {
+            if (ocsp != null && now.isBefore(ocsp.nextUpdate())) {
                 ((ReferenceCountedOpenSslEngine) handler.engine()).setOcspResponse(ocsp.encoded());
             }
             return handler;
@@ -188,15 +246,8 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         return certificates;
     }
 
-    /// Logs each certificate that has expired or is not valid yet.
-    static void warnOfInvalidDates(List<ServedCertificate> certificates, Instant now) {
-        for (var certificate : certificates) {
-            if (!now.isBefore(certificate.notAfter())) {
-                LOG.log(Level.WARNING, "{0}: expired on {1}", certificate.file(), certificate.notAfter());
-            } else if (now.isBefore(certificate.notBefore())) {
-                LOG.log(Level.WARNING, "{0}: not valid before {1}", certificate.file(), certificate.notBefore());
-            }
-        }
+    static void warn(List<String> warnings) {
+        warnings.forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
     }
 
     /// Releases the certificates; open connections keep theirs.

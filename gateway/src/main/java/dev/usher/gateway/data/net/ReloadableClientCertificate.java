@@ -1,11 +1,14 @@
 package dev.usher.gateway.data.net;
 
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
@@ -36,14 +39,14 @@ public final class ReloadableClientCertificate extends X509ExtendedKeyManager im
         this.clock = clock;
         this.current = new LoadedCertificate("client-0", initial);
         this.previous = current;
-        ReloadableCertificates.warnOfInvalidDates(served(), clock.instant());
+        ReloadableCertificates.warn(
+                CertificateWarnings.of(current.certificate, CertificateWarnings.Side.CLIENT, clock.instant()));
     }
 
-    /// @param clock for warnings about an expired certificate
     /// @throws CertificateLoadException with what is wrong with the files
     public static ReloadableClientCertificate open(CertificateFileSettings settings, InstantSource clock)
             throws CertificateLoadException {
-        return new ReloadableClientCertificate(settings, clock, CertificateWithKey.load(settings));
+        return new ReloadableClientCertificate(settings, clock, CertificateWithKey.load(settings, clock.instant()));
     }
 
     @Override
@@ -57,12 +60,26 @@ public final class ReloadableClientCertificate extends X509ExtendedKeyManager im
     }
 
     @Override
+    public List<CertificateUse> uses() {
+        return List.of(current.certificate.use(true));
+    }
+
+    @Override
+    public boolean isOutdated(Instant now) {
+        return current.certificate.certified().isOutdated(now);
+    }
+
+    @Override
     public synchronized void reload() throws CertificateLoadException {
-        var next = CertificateWithKey.load(settings);
+        var now = clock.instant();
+        var next = CertificateWithKey.load(settings, now);
+        CertificateLoadException.throwIfAny(
+                ValidCertificates.among(uses(), now).refusals(List.of(next.use(true)), now));
         reloads++;
         previous = current;
         current = new LoadedCertificate("client-" + reloads, next);
-        ReloadableCertificates.warnOfInvalidDates(served(), clock.instant());
+        ReloadableCertificates.warn(
+                CertificateWarnings.of(current.certificate, CertificateWarnings.Side.CLIENT, clock.instant()));
     }
 
     @Override

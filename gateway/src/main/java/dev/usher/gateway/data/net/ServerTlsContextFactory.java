@@ -10,7 +10,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSslContextOption;
-import io.netty.handler.ssl.OpenSslServerSessionContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -79,12 +78,10 @@ final class ServerTlsContextFactory {
                     .sessionTimeout(SESSION_SECONDS)
                     .option(OpenSslContextOption.USE_TASKS, false);
             if (clientVerifier != null) {
-                builder.trustManager(clientVerifier).clientAuth(ClientAuth.REQUIRE);
+                builder.trustManager(new SessionLimitingVerifier(clientVerifier))
+                        .clientAuth(ClientAuth.REQUIRE);
             }
-            var context = builder.build();
-            // Without given keys BoringSSL creates and rotates its own, new ones for each context.
-            ((OpenSslServerSessionContext) context.sessionContext()).setTicketKeys();
-            return context;
+            return builder.build();
         } catch (SSLException e) {
             throw new CertificateLoadException(certificate.served().file() + ": " + e.getMessage()
                     + " (expected: a certificate BoringSSL can serve)");

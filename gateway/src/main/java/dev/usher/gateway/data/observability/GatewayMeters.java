@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ClusterName;
@@ -58,6 +59,8 @@ public final class GatewayMeters {
     final LongAdder reloadsApplied = new LongAdder();
     final LongAdder reloadsRejected = new LongAdder();
     volatile Map<String, ValidityPeriod> certificates = Map.of();
+    volatile List<CertificateUse> refusedRenewals = List.of();
+    volatile List<CertificateUse> refusedInConfiguration = List.of();
     volatile Supplier<Map<ClusterName, Map<String, Long>>> rosterRejections = Map::of;
     volatile List<StreamImbalance> streamImbalances = List.of();
     volatile Supplier<List<DirectorStatus>> directorStatuses = List::of;
@@ -114,6 +117,16 @@ public final class GatewayMeters {
     /// What [#certificates(Map)] has set.
     public Map<String, ValidityPeriod> certificates() {
         return certificates;
+    }
+
+    /// Sets the certificates in changed files that are not in use because of their dates.
+    public void refusedRenewals(List<CertificateUse> refused) {
+        refusedRenewals = List.copyOf(refused);
+    }
+
+    /// Sets the certificates whose dates keep a changed configuration from being applied.
+    public void refusedInConfiguration(List<CertificateUse> refused) {
+        refusedInConfiguration = List.copyOf(refused);
     }
 
     /// Sets the source of the Directors' weights in force.

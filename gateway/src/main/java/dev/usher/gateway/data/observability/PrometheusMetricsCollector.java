@@ -2,6 +2,7 @@ package dev.usher.gateway.data.observability;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.log.ProcessOutput;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
@@ -96,6 +97,10 @@ final class PrometheusMetricsCollector {
             ends.add(validity.notAfter().getEpochSecond(), labels);
             starts.add(validity.notBefore().getEpochSecond(), labels);
         });
+        var refused = gauge(
+                "usher_tls_certificate_refused",
+                "1 for a certificate that is refused for its dates, 0 for one in use.");
+        certificateRefusals(meters).forEach((labels, value) -> refused.add(value, labels));
         var reloads = counter("usher_config_reloads", "Configuration reloads, by result.");
         reloads.add(meters.reloadsApplied.sum(), Labels.of("result", "applied"));
         reloads.add(meters.reloadsRejected.sum(), Labels.of("result", "refused"));
@@ -403,5 +408,24 @@ final class PrometheusMetricsCollector {
     /// One metric of the scrape. Counts stay below 2^53, so that a double holds them exactly.
     private interface Metric {
         void add(Number value, Labels labels);
+    }
+
+    /// Several listeners may refuse the same file, which is one series.
+    private static Map<Labels, Integer> certificateRefusals(GatewayMeters meters) {
+        var series = new HashMap<Labels, Integer>();
+        meters.certificates.forEach((name, validity) -> series.put(withDates(name, validity), 0));
+        Stream.concat(meters.refusedRenewals.stream(), meters.refusedInConfiguration.stream())
+                .forEach(each -> series.put(withDates(each.source(), each.validity()), 1));
+        return series;
+    }
+
+    private static Labels withDates(String certificate, ValidityPeriod validity) {
+        return Labels.of(
+                "certificate",
+                certificate,
+                "not_before",
+                validity.notBefore().toString(),
+                "not_after",
+                validity.notAfter().toString());
     }
 }

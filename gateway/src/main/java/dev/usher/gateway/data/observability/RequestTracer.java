@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.observability;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
@@ -54,7 +55,8 @@ public final class RequestTracer implements AutoCloseable {
                 OtlpHttpSpanExporter.builder().setEndpoint(settings.endpoint().toString());
         settings.headers().forEach((name, value) -> exporter.addHeader(name, value.reveal()));
         if (settings.authorities() != null) {
-            exporter.setTrustedCertificates(settings.authorities().reveal().getBytes(StandardCharsets.US_ASCII));
+            var pem = Pem.format(Pem.parse(settings.authorities().reveal()));
+            exporter.setTrustedCertificates(pem.getBytes(StandardCharsets.US_ASCII));
         }
         this.queue = new SpanExportQueue(exporter.build(), settings.endpoint());
         this.provider = SdkTracerProvider.builder()

@@ -165,6 +165,7 @@ final class TestControlChannel implements AutoCloseable {
                 Objects.requireNonNull(configuration.control()).tls());
         var dependencies = new ControlChannelDependencies(
                 configuration.gateway().name(),
+                () -> TestCertificates.read(settings.tls()),
                 authority,
                 storeCopy,
                 store,

@@ -7,9 +7,11 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static dev.usher.gateway.control.cluster.TestClusterEditing.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import java.nio.charset.StandardCharsets;
@@ -87,13 +89,48 @@ class ClusterTlsTest {
     }
 
     @Test
-    void theCertificateChainMustBeInOrder() {
-        var chain = pem(keys) + pem(TestMeshAuthority.selfSigned("CN=stranger", "EC"));
+    void anyFormOfKeyAndBundleIsStoredAsReleasedGatewaysReadIt() {
+        var rsa = TestMeshAuthority.selfSigned("CN=eu-west", "RSA");
+        var traditional = TestCertificates.pem(rsa.key());
+        var request = tls(
+                pem(TestMeshAuthority.selfSigned("CN=stranger", "EC")) + pem(rsa).indent(2), pem(rsa) + traditional);
 
-        assertThat(refused(create(tls(chain, key(keys)))))
-                .containsExactly(
-                        "/tls/certificate certificate_refused: tls.certificate: certificate 2 of 2 did not sign the one"
-                                + " before it (expected: the cluster's own first, each signed by the next)");
+        var stored = done(create(request)).settings().coordination().tls();
+
+        assertThat(traditional).startsWith("-----BEGIN RSA PRIVATE KEY-----");
+        assertThat(stored.certificate()).isEqualTo(Pem.format(rsa.chain()));
+        assertThat(TestClusterEditing.ENCRYPTOR.decrypt("cluster/eu-west/private_key", stored.storedKey()))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(Pem.format(rsa.key()));
+        assertThat(done(update(request)).settings().coordination().tls()).isEqualTo(stored);
+    }
+
+    @Test
+    void aBundleWithTheWrongIssuerIsRefused() {
+        var issued = new TestMeshAuthority().director("eu-west", "director-1");
+
+        assertThat(refused(create(tls(pem(issued) + pem(keys), key(issued)))))
+                .singleElement()
+                .asString()
+                .contains("tls.certificate: certificate 2 is CN=eu-west (expected: ");
+    }
+
+    @Test
+    void anExpiredAuthorityOfDirectorsReplacesNoValidOne() {
+        var old = TestMeshAuthority.selfSigned("CN=old", TestMeshAuthority.keyPair("EC"), BEGIN, BEGIN.plusSeconds(9));
+        done(create(tls(keys, keys)));
+        done(trustDirectorsBy(pem(old)));
+        done(trustDirectorsBy(pem(old) + pem(keys)));
+
+        assertThat(refused(trustDirectorsBy(pem(old))))
+                .singleElement()
+                .asString()
+                .contains("certificate_refused", "2020-01-01T00:00:09Z");
+    }
+
+    private CompletableFuture<ChangeResult<ClusterRow>> trustDirectorsBy(String ca) {
+        var body = "{\"services\": {\"http\": {\"tls\": {\"enabled\": true, \"ca\": \"" + escapeNewlines(ca) + "\"}}}}";
+        return editors.clusters.update(AUTHOR, EU, null, body, false);
     }
 
     @Test

@@ -160,6 +160,22 @@ class ListenerCertificatesIT {
     }
 
     @Test
+    void anExpiredAuthorityReplacesNoValidOneAndHoldsUpNoRevocation() throws IOException {
+        try (var gateway = mutual("http").start()) {
+            var expired = authority.crossSign(authority, TestCertificates.NOT_BEFORE.plusSeconds(1));
+            TestCertificates.write(authorityFile, TestCertificates.pem(expired));
+            TestCertificates.write(listFile, authority.revocationList(agent));
+
+            assertThatThrownBy(gateway::reloadCertificates).hasMessageContainingAll("ca.crt", "2020-01-01T00:00:01Z");
+
+            assertRefused(gateway, authority.serverContext(agent));
+            try (var client = RawClient.connectTls(gateway.port(), authority.serverContext(other))) {
+                assertThat(client.get("/").status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
     void aRefusalNamesTheCertificateAndWhatIsWrongWithIt() throws IOException {
         var expired = authority.issue(folder, "expired", "EC", TestCertificates.NOT_BEFORE.plusSeconds(1));
         var stranger = new TestCertificates().issue(folder, "stranger");

@@ -7,7 +7,7 @@ import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.app.Usher;
-import dev.usher.gateway.control.certificate.CertificateFileOptions;
+import dev.usher.gateway.control.certificate.ServerKeyOptions;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.JavaProcess;
@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +68,9 @@ class OpensslFilesIT {
             openssl x509 -in leaf -outform der -out leaf.der
             openssl pkcs8 -topk8 -nocrypt -in leaf.key -outform der -out key.der
             for form in pem der; do openssl crl2pkcs7 -nocrl -certfile reversed -outform $form -out p7b.$form; done
+            new client -addext extendedKeyUsage=clientAuth
+            cat client.key >> client
+            cat leaf issuer issuer.key > wrong-key
             p12 keyless -nokeys -passout pass:
             head -c 500 p12.empty > cut.p12
             """;
@@ -126,10 +130,10 @@ class OpensslFilesIT {
         var password = PASSWORDS.getOrDefault(name.substring(name.indexOf('.') + 1), "");
         var files = files(name, password);
 
-        assertThat(CertificateWithKey.load(files).chain())
+        assertThat(load(files).chain())
                 .isEqualTo(load(directory.resolve("key-last")).chain())
                 .isEqualTo(chainOfVertx(files));
-        assertThatThrownBy(() -> CertificateWithKey.load(files(name, "another")))
+        assertThatThrownBy(() -> load(files(name, "another")))
                 .hasMessage(files.key() + ": wrong password, or damaged (expected: its password in `password`)");
         if (!password.isEmpty()) {
             assertThatThrownBy(() -> load(files.key()))
@@ -142,8 +146,26 @@ class OpensslFilesIT {
     void derAndPkcs7AreRead(String name, int certificates) throws Exception {
         var files = new CertificateFileSettings(directory.resolve(name), directory.resolve("key.der"), null, null);
 
-        assertThat(CertificateWithKey.load(files).chain())
+        assertThat(load(files).chain())
                 .isEqualTo(load(directory.resolve("key-last")).chain().subList(0, certificates));
+    }
+
+    @Test
+    void aCertificateForClientsGivesAServerAWarning() throws Exception {
+        var certificate = load(directory.resolve("client"));
+
+        assertThat(CertificateWarnings.of(certificate, CertificateWarnings.Side.CLIENT, Instant.now()))
+                .isEmpty();
+        assertThat(CertificateWarnings.of(certificate, CertificateWarnings.Side.SERVER, Instant.now()))
+                .singleElement()
+                .asString()
+                .contains("serverAuth");
+    }
+
+    @Test
+    void theIssuersKeyIsRefused() {
+        assertThatThrownBy(() -> load(directory.resolve("wrong-key")))
+                .hasMessageEndingWith("(expected: the key of CN=leaf)");
     }
 
     @Test
@@ -219,8 +241,7 @@ class OpensslFilesIT {
         var configuration = GatewayConfiguration.load(file).value();
 
         assertThat(configuration.gateway().clientCertificate()).isEqualTo(files("p12.ascii", "open sesame"));
-        assertThat(CertificateWithKey.load(
-                                Objects.requireNonNull(configuration.admin().tls()))
+        assertThat(load(Objects.requireNonNull(configuration.admin().tls()))
                         .key()
                         .getAlgorithm())
                 .isEqualTo("RSA");
@@ -235,7 +256,7 @@ class OpensslFilesIT {
     private static List<X509Certificate> chainOfVertx(CertificateFileSettings files) throws Exception {
         var vertx = Vertx.vertx();
         try {
-            var options = new CertificateFileOptions(files);
+            var options = ServerKeyOptions.of(load(files).certified());
             var keys = (X509KeyManager) options.getKeyManagerFactory(vertx).getKeyManagers()[0];
             return List.of(keys.getCertificateChain(keys.chooseServerAlias("EC", null, null)));
         } finally {
@@ -244,6 +265,10 @@ class OpensslFilesIT {
     }
 
     private static CertificateWithKey load(Path file) throws CertificateLoadException {
-        return CertificateWithKey.load(new CertificateFileSettings(file, file));
+        return load(new CertificateFileSettings(file, file));
+    }
+
+    private static CertificateWithKey load(CertificateFileSettings files) throws CertificateLoadException {
+        return CertificateWithKey.load(files, Instant.now());
     }
 }

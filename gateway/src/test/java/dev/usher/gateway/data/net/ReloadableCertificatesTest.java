@@ -1,10 +1,12 @@
 package dev.usher.gateway.data.net;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings.MinVersion;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
@@ -13,6 +15,7 @@ import dev.usher.gateway.testkit.TestCertificates.IssuedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -20,6 +23,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
@@ -29,6 +34,9 @@ import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReloadableCertificatesTest {
 
@@ -108,14 +116,14 @@ class ReloadableCertificatesTest {
         var otherLeaf = authority.issue(directory, "two", "two.example").leaf();
         TestCertificates.write(unrelated, TestCertificates.pem(one.leaf()) + TestCertificates.pem(otherLeaf));
 
-        assertThat(CertificateWithKey.load(new CertificateFileSettings(reversed, one.key()))
+        assertThat(CertificateWithKey.load(new CertificateFileSettings(reversed, one.key()), NOW.instant())
                         .chain())
                 .hasSize(2)
                 .startsWith(one.leaf());
         assertThat(problems(new CertificateFileSettings(unrelated, one.key())))
                 .containsExactly(
                         unrelated + ": certificate 2 is CN=two (expected: CN=Usher Test Authority, which issued "
-                                + "the one before)");
+                                + "the key's certificate)");
     }
 
     @Test
@@ -149,6 +157,68 @@ class ReloadableCertificatesTest {
 
         try (var certificates = open(authority.issue(directory, "old", "EC", expiry, "old.example"))) {
             assertThat(certificates.served().getFirst().notAfter()).isEqualTo(expiry);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EC", "RSA"})
+    void filesAreReadAsEditorsAndShellsLeaveThem(String algorithm) throws Exception {
+        var one = authority.issue(directory, "one", algorithm, TestCertificates.NOT_AFTER, "one.example");
+        var text = legacyPem(key(one, algorithm)) + Files.readString(one.certificate());
+        var file = directory.resolve("all.pem");
+
+        for (var form : List.of(
+                "\uFEFF" + text,
+                text.indent(4),
+                text.replace("\n", " \r\n"),
+                text.replace("\n", " "),
+                text.replace("\n", ""),
+                text + authority.caPem().replaceAll("(?m)^", "# "))) {
+            for (var charset : List.of(UTF_8, UTF_16)) {
+                Files.writeString(file, form, charset);
+                assertThat(CertificateWithKey.load(new CertificateFileSettings(file, file), NOW.instant())
+                                .chain())
+                        .containsExactly(one.leaf(), authority.certificate());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 20", "20, 10"})
+    void anEarlyCertificateWaitsUntilItIsValidOrTheOldOneIsNot(int oldEnd, int newStart) throws Exception {
+        var time = new AtomicReference<>(NOW.instant());
+        var due = NOW.instant().plusSeconds(10);
+        var old = authority.issue(directory, "one", "EC", NOW.instant().plusSeconds(oldEnd));
+        try (var certificates = ReloadableCertificates.open(
+                new ListenerTlsSettings(List.of(files(old)), MinVersion.TLS_1_2),
+                () -> Objects.requireNonNull(time.get()))) {
+            var early = authority.issue(
+                    directory,
+                    "one",
+                    "EC",
+                    new ValidityPeriod(NOW.instant().plusSeconds(newStart), TestCertificates.NOT_AFTER));
+
+            var problem = catchThrowableOfType(CertificateLoadException.class, certificates::reload);
+            assertThat(certificates.first().chain()).startsWith(old.leaf());
+            assertThat(problem.isOutdated(due.minusMillis(1))).isFalse();
+            assertThat(problem.isOutdated(due)).isTrue();
+
+            time.set(due);
+            certificates.reload();
+            assertThat(certificates.first().chain()).startsWith(early.leaf());
+        }
+    }
+
+    @Test
+    void aBundleIsOutdatedOnceAnotherOfItsCertificatesIsValid() throws Exception {
+        var start = NOW.instant().plusSeconds(10);
+        var one = authority.issue(directory, "one");
+        var early = authority.issue(directory, "early", "EC", new ValidityPeriod(start, TestCertificates.NOT_AFTER));
+        Files.writeString(one.certificate(), TestCertificates.pem(early.leaf()), StandardOpenOption.APPEND);
+
+        try (var certificates = open(one)) {
+            assertThat(certificates.isOutdated(start.minusMillis(1))).isFalse();
+            assertThat(certificates.isOutdated(start)).isTrue();
         }
     }
 

@@ -53,6 +53,16 @@ class ReloadableClientCertificateTest {
         assertThat(certificate.served().getFirst().notAfter()).isEqualTo(TestCertificates.NOT_AFTER);
     }
 
+    @Test
+    void anExpiredCertificateReplacesNoValidOne() throws CertificateLoadException {
+        var certificate = open(issue());
+        authority.issue(folder, "gateway", "EC", TestCertificates.NOT_BEFORE.plusSeconds(1));
+
+        assertThatThrownBy(certificate::reload).hasMessageContainingAll("gateway.crt", "2020-01-01T00:00:01Z");
+
+        assertThat(certificate.served().getFirst().notAfter()).isEqualTo(TestCertificates.NOT_AFTER);
+    }
+
     private IssuedCertificate issue() {
         return authority.issue(folder, "gateway", "gateway-1");
     }

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsIT {
@@ -128,6 +130,36 @@ class TlsIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, 71, true", "TLSv1.2, 72, false", "TLSv1.3, 71, true", "TLSv1.3, 72, false"})
+    void aTicketsKeyIsDroppedAfterThreeDays(String version, int hours, boolean resumed) throws Exception {
+        var issued = authority.issue(directory, "one", "one.example");
+        var settings = new ListenerTlsSettings(
+                List.of(new CertificateFileSettings(issued.certificate(), issued.key())), MinVersion.TLS_1_2);
+        var passedHours = new AtomicInteger();
+        InstantSource clock = () -> TestCertificates.NOT_BEFORE.plus(Duration.ofHours(passedHours.get()));
+        try (var certificates = ReloadableCertificates.open(settings, clock)) {
+            int port = listen(certificates);
+            resumes(port, "early.example", version);
+            passedHours.set(24);
+            resumes(port, "late.example", version);
+
+            passedHours.set(hours);
+
+            assertThat(resumes(port, "early.example", version)).isEqualTo(resumed);
+            assertThat(resumes(port, "late.example", version)).isTrue();
+        }
+    }
+
+    private boolean resumes(int port, String host, String version) throws IOException {
+        try (var socket = connect(port, host, version)) {
+            boolean resumed = socket.getSession().getValue("mark") != null;
+            socket.getSession().putValue("mark", host);
+            echo(socket, "the ticket comes with the first bytes");
+            return resumed;
+        }
+    }
+
     @Test
     void theServerNameSelectsTheCertificate() throws Exception {
         var first = authority.issue(directory, "first", "first.example");
@@ -157,7 +189,10 @@ class TlsIT {
                 var after = authority.issue(directory, "one", "one.example");
                 certificates.reload();
 
-                assertThat(leafFor(port, "one.example")).isEqualTo(after.leaf()).isNotEqualTo(before.leaf());
+                // A new client, as a resumed session shows the certificate that it began with.
+                assertThat(authority.servedCertificate(port))
+                        .isEqualTo(after.leaf())
+                        .isNotEqualTo(before.leaf());
                 assertThat(echo(connection, "after")).isEqualTo("after");
                 assertThat(leaf(connection)).isEqualTo(before.leaf());
             }

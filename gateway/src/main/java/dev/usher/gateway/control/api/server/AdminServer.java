@@ -4,7 +4,7 @@ import dev.usher.foundation.address.BindFailure;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
-import dev.usher.gateway.control.certificate.CertificateFileOptions;
+import dev.usher.gateway.control.certificate.ServerKeyOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
@@ -80,12 +80,12 @@ public final class AdminServer {
         return metrics == null ? -1 : metrics.actualPort();
     }
 
-    /// Reads the certificate files again and uses them for new connections. Blocks.
+    /// Uses the current certificate for new connections. Blocks.
     ///
     /// @throws IOException when the new certificate is not in use yet
     public void reloadCertificate() throws IOException {
         try {
-            // Forced, as Vert.x ignores options that are equal, and the file names are.
+            // Forced, as Vert.x would ignore a second attempt with equal options.
             var reloaded = admin.updateSSLOptions(options(binding).getSslOptions(), true);
             reloaded.await(RELOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (RuntimeException | TimeoutException failure) {
@@ -174,7 +174,7 @@ public final class AdminServer {
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         var tls = binding.tls();
         if (tls != null) {
-            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(new CertificateFileOptions(tls));
+            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(ServerKeyOptions.of(tls.get()));
         }
         return options;
     }

@@ -1,14 +1,15 @@
 package dev.usher.gateway.control.api.server;
 
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
+import dev.usher.foundation.crypto.CertifiedKey;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Address and TLS files of a listener of the admin server.
+/// Address and certificate of a listener of the admin server.
 ///
 /// @param port 0 lets the system choose
 /// @param tls null for plain HTTP
 public record AdminServerBinding(
-        String host, int port, @Nullable CertificateFileSettings tls) {
+        String host, int port, @Nullable Supplier<CertifiedKey> tls) {
 
     public static AdminServerBinding plainHttp(String host, int port) {
         return new AdminServerBinding(host, port, null);

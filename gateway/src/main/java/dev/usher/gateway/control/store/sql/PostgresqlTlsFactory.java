@@ -1,17 +1,20 @@
 package dev.usher.gateway.control.store.sql;
 
+import dev.usher.foundation.crypto.CertifiedKey;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.crypto.SystemAuthorities;
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.KeyFile;
+import dev.usher.foundation.time.Ticker;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.KeyManager;
@@ -26,9 +29,6 @@ import org.postgresql.ssl.WrappedFactory;
 /// The driver's own factory knows neither the system's authorities nor most forms of keys, and refuses the file modes
 /// of a Kubernetes Secret. Each connection reads the files again. *Confined to the thread that connects.*
 public final class PostgresqlTlsFactory extends WrappedFactory {
-
-    /// The first byte of a key in DER.
-    private static final byte SEQUENCE = 0x30;
 
     private final Properties parameters;
 
@@ -68,14 +68,23 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
             return null;
         }
         var keys = emptyKeyStore();
-        keys.setKeyEntry(
-                "client",
-                key(keyFile),
-                new char[0],
-                certificates("sslcert", certificateFile).toArray(X509Certificate[]::new));
+        var key = key(keyFile);
+        keys.setKeyEntry("client", key, new char[0], chain(key, certificateFile).toArray(X509Certificate[]::new));
         var managers = KeyManagerFactory.getInstance("SunX509");
         managers.init(keys, new char[0]);
         return managers.getKeyManagers()[0];
+    }
+
+    /// A bundle without a chain for the key is sent as it is, as the server may not ask for it or know the issuer.
+    private static List<X509Certificate> chain(PrivateKey key, String file) throws IOException {
+        var bundle = certificates("sslcert", file);
+        try {
+            var found = CertifiedKey.find(
+                    key, bundle, Instant.ofEpochMilli(Ticker.system().epochMillis()));
+            return found == null ? bundle : found.chain();
+        } catch (IllegalArgumentException _) {
+            return bundle;
+        }
     }
 
     /// The parameter's file, or else the driver's default if that exists; empty for none.
@@ -87,9 +96,12 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
     private static PrivateKey key(String file) throws IOException {
         var bytes = read("sslkey", file);
         try {
-            return bytes.length > 0 && bytes[0] == SEQUENCE
-                    ? Pem.privateKey(bytes)
-                    : Pem.privateKey(new String(bytes, StandardCharsets.US_ASCII));
+            return new KeyFile(bytes, "").privateKey();
+        } catch (UnrecoverableKeyException problem) {
+            throw new IOException(
+                    "sslkey: " + file
+                            + ": the key is encrypted (expected: PEM, BEGIN PRIVATE KEY, without a passphrase)",
+                    problem);
         } catch (GeneralSecurityException problem) {
             throw new IOException("sslkey: " + file + ": " + problem.getMessage(), problem);
         }
@@ -98,8 +110,7 @@ public final class PostgresqlTlsFactory extends WrappedFactory {
     private static List<X509Certificate> certificates(String parameter, String file) throws IOException {
         var bytes = read(parameter, file);
         try {
-            var blocks = Pem.decodeAll(Pem.CERTIFICATE, new String(bytes, StandardCharsets.US_ASCII));
-            return Pem.certificates(blocks.isEmpty() ? List.of(bytes) : blocks);
+            return new KeyFile(bytes, "").bundle();
         } catch (GeneralSecurityException | IllegalArgumentException problem) {
             throw new IOException(parameter + ": " + file + " (expected: certificates in PEM or DER)", problem);
         }

@@ -45,7 +45,7 @@ public record ClusterTls(
                     + " With ca: one that it signed for this gateway, with a URI such as"
                     + " usher://eu-west/gateway/gateway-1 as alternative name. Required with TLS.");
     private static final Key<SecretText> PRIVATE_KEY =
-            Keys.secret("private_key").in("declaredKey").doc("Its private key: PEM, PKCS #8. Required with TLS.");
+            Keys.secret("private_key").in("declaredKey").doc("Its private key: PEM, not encrypted. Required with TLS.");
     private static final Key<String> CA = certificates("ca")
             .in("authorityCertificate")
             .removable()

@@ -388,8 +388,10 @@ class AdminServerIT {
     void servesTlsIfConfigured(Vertx vertx, @TempDir Path folder) throws Exception {
         var certificates = new TestCertificates();
         var issued = certificates.issue(folder, "admin", "localhost");
-        var binding =
-                new AdminServerBinding("127.0.0.1", 0, new CertificateFileSettings(issued.certificate(), issued.key()));
+        var binding = new AdminServerBinding(
+                "127.0.0.1",
+                0,
+                () -> TestCertificates.read(new CertificateFileSettings(issued.certificate(), issued.key())));
         var secure = AdminServer.start(vertx, binding, null, dependencies()).await(10, TimeUnit.SECONDS);
 
         try (var trusting =

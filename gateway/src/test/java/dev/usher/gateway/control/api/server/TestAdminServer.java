@@ -25,6 +25,7 @@ import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.testkit.TestCertificates;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -79,7 +80,11 @@ public final class TestAdminServer {
                 List.of(),
                 time);
         dependencies = TestApiDependencies.withDevices(base, SampleDeviceAccounts::all);
-        server = AdminServer.start(vertx, new AdminServerBinding("127.0.0.1", 0, tls), null, dependencies)
+        server = AdminServer.start(
+                        vertx,
+                        new AdminServerBinding("127.0.0.1", 0, tls == null ? null : () -> TestCertificates.read(tls)),
+                        null,
+                        dependencies)
                 .await(60, TimeUnit.SECONDS);
     }
 

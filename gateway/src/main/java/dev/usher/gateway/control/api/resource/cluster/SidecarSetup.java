@@ -3,17 +3,15 @@ package dev.usher.gateway.control.api.resource.cluster;
 import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.crypto.CertifiedKey;
 import dev.usher.foundation.crypto.SystemAuthorities;
 import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
-import dev.usher.gateway.control.certificate.CertificateFileOptions;
 import dev.usher.gateway.control.certificate.ServerChain;
 import dev.usher.gateway.control.store.ReadTransaction;
-import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.model.DirectorName;
 import io.vertx.core.json.Json;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -54,7 +52,7 @@ record SidecarSetup(
                     .copy()
                     .orTimeout(STORE_SECONDS, TimeUnit.SECONDS)
                     .join();
-            return of(store.advertisedAddress(), known, channel.certificateFiles());
+            return of(store.advertisedAddress(), known, channel.certificate());
         } catch (CompletionException _) {
             return failed("The store did not list the gateways. Create a new enrolment key when it is back.");
         }
@@ -62,15 +60,15 @@ record SidecarSetup(
 
     /// @param own where sidecars reach this gateway
     /// @param known the same of all gateways that the store knows
-    static SidecarSetup of(String own, List<String> known, CertificateFileSettings files) {
+    static SidecarSetup of(String own, List<String> known, CertifiedKey certificate) {
         var gateways = Stream.concat(Stream.of(own), known.stream())
                 .map(TypedText::withoutOctalOctets)
                 .distinct()
                 .limit(GATEWAYS_MAX)
                 .toList();
         try {
-            var chain = new CertificateFileOptions(files).chain();
-            var roots = new ServerChain(chain).roots(SystemAuthorities.read());
+            var chain = certificate.chain();
+            var roots = new ServerChain(certificate.bundle()).roots(SystemAuthorities.read());
             if (roots.isEmpty()) {
                 // Sidecars that trust an intermediate would be cut off by a renewal under another one.
                 return new SidecarSetup(
@@ -85,7 +83,7 @@ record SidecarSetup(
                     ? null
                     : "control.advertise: " + host + " (expected: a host that control.tls.cert_file is for)";
             return new SidecarSetup(gateways, Pem.format(roots), problem);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
+        } catch (GeneralSecurityException | IllegalArgumentException _) {
             return new SidecarSetup(
                     gateways, null, "control.tls.cert_file: unreadable (expected: certificates in PEM)");
         }

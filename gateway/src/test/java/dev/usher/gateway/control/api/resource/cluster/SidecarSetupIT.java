@@ -91,22 +91,21 @@ class SidecarSetupIT {
         assertThat(otherHost.getString("commands")).isNull();
         assertThat(otherHost.getString("problem")).startsWith("control.advertise: 10.0.0.1 (expected");
         assertThat(setup("[::1]:8482", leaf).problem()).contains("no authority");
-        assertThat(setup("[::1]:8482", "").problem()).contains("unreadable");
     }
 
     @Test
     void anIntermediateWithoutAKnownRootGivesAProblem() throws Exception {
         var root = new TestCertificates();
         var issued = new TestCertificates("E5", root, TestCertificates.NOT_AFTER).issue(folder, "acme", "::1");
-        var chain = Files.readString(issued.certificate());
+        var chain = Files.readString(issued.certificate()) + Files.readString(issued.key());
 
         assertThat(setup("[::1]:8482", chain).problem()).contains("no authority", "CN=Usher Test Authority");
         assertThat(setup("[::1]:8482", root.caPem() + chain).ca()).isEqualTo(root.caPem());
     }
 
     private SidecarSetup setup(String own, String pem, String... known) throws IOException {
-        var file = Files.writeString(folder.resolve("control.crt"), pem);
-        return SidecarSetup.of(own, List.of(known), new CertificateFileSettings(file, file));
+        var file = Files.writeString(folder.resolve("control.crt"), pem + Pem.format(server.key()));
+        return SidecarSetup.of(own, List.of(known), TestCertificates.read(new CertificateFileSettings(file, file)));
     }
 
     private Path file(String name) {

@@ -1,0 +1,43 @@
+package dev.usher.gateway.core.config.cluster;
+
+import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidCertificates;
+import java.security.cert.CertificateException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Lists the authorities by which the services of clusters verify their Directors. *Stateless.*
+public final class DirectorAuthorities {
+    private DirectorAuthorities() {}
+
+    public static List<CertificateUse> of(List<ClusterSettings> clusters) {
+        var uses = new ArrayList<CertificateUse>();
+        for (var cluster : clusters) {
+            cluster.policies().services().forEach((name, service) -> {
+                if (service.tls() != null) {
+                    uses.addAll(read(
+                            "cluster/" + cluster.name() + "/service/" + name + "/ca",
+                            service.tls().authorities()));
+                }
+            });
+        }
+        return uses;
+    }
+
+    /// A damaged row has none, so that it can be replaced.
+    private static List<CertificateUse> read(String source, String pem) {
+        try {
+            return CertificateUse.at(List.of(source), CertificateUse.ofAuthorities(source, Pem.certificates(pem)));
+        } catch (CertificateException _) {
+            return List.of();
+        }
+    }
+
+    /// Those of `next` that are not valid, and would replace valid ones.
+    public static List<ValidCertificates.Refusal> refusals(
+            List<ClusterSettings> before, List<ClusterSettings> next, Instant now) {
+        return ValidCertificates.among(of(before), now).refusals(of(next), now);
+    }
+}

@@ -1,0 +1,76 @@
+package dev.usher.gateway.data.net;
+
+import dev.usher.foundation.crypto.Signatures;
+import dev.usher.foundation.pem.CertificateUse;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Says why peers would reject certificates that can be loaded. *Stateless.*
+public final class CertificateWarnings {
+    private CertificateWarnings() {}
+
+    /// The side of a handshake that presents a certificate.
+    public enum Side {
+        SERVER("serverAuth", "1.3.6.1.5.5.7.3.1"),
+        CLIENT("clientAuth", "1.3.6.1.5.5.7.3.2");
+
+        private final String usage;
+        private final String identifier;
+
+        Side(String usage, String identifier) {
+            this.usage = usage;
+            this.identifier = identifier;
+        }
+    }
+
+    static List<String> of(CertificateWithKey certificate, Side side, Instant now) {
+        var warnings = new ArrayList<String>();
+        var file = certificate.served().file();
+        var leaf = certificate.chain().getFirst();
+        if (!certificate.validity().contains(now)) {
+            warnings.add(ofDates(certificate.use(false), now));
+        }
+        if (!allows(leaf, side)) {
+            warnings.add(file + ": for another purpose (expected: " + side.usage + " in its extended key usage)");
+        }
+        var issuer = certificate.intermediate();
+        if (issuer != null && !Signatures.hasSigned(issuer, leaf)) {
+            warnings.add(file + ": this " + issuer.getSubjectX500Principal()
+                    + " did not sign the certificate (expected: the intermediate that did)");
+        }
+        return warnings;
+    }
+
+    private static boolean allows(X509Certificate certificate, Side side) {
+        try {
+            var usages = certificate.getExtendedKeyUsage();
+            return usages == null || usages.contains(side.identifier);
+        } catch (CertificateParsingException _) {
+            return false;
+        }
+    }
+
+    /// Names the authorities of each source that has no valid one.
+    public static List<String> ofAuthorities(List<CertificateUse> authorities, Instant now) {
+        var usable = authorities.stream()
+                .filter(each -> each.validity().contains(now))
+                .map(CertificateUse::source)
+                .collect(Collectors.toSet());
+        return authorities.stream()
+                .filter(each -> !usable.contains(each.source()))
+                .map(each -> ofDates(each, now))
+                .toList();
+    }
+
+    private static String ofDates(CertificateUse use, Instant now) {
+        var validity = use.validity();
+        return use.source()
+                + (now.isBefore(validity.notAfter())
+                        ? ": not valid before " + validity.notBefore()
+                        : ": expired on " + validity.notAfter());
+    }
+}
