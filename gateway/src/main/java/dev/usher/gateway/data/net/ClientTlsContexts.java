@@ -64,6 +64,7 @@ public final class ClientTlsContexts implements AutoCloseable {
                                             protocol))
                     .option(OpenSslContextOption.USE_TASKS, true);
             var context = (clientCertificate == null ? builder : builder.keyManager(clientCertificate)).build();
+            PeerSignatureAlgorithms.extend(context);
             // In a resumed session neither side's certificate would be checked again.
             ((OpenSslSessionContext) context.sessionContext()).setSessionCacheEnabled(false);
             return context;

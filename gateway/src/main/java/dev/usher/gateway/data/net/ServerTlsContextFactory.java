@@ -81,7 +81,11 @@ final class ServerTlsContextFactory {
                 builder.trustManager(new SessionLimitingVerifier(clientVerifier))
                         .clientAuth(ClientAuth.REQUIRE);
             }
-            return builder.build();
+            var context = builder.build();
+            if (clientVerifier != null) {
+                PeerSignatureAlgorithms.extend(context);
+            }
+            return context;
         } catch (SSLException e) {
             throw new CertificateLoadException(certificate.served().file() + ": " + e.getMessage()
                     + " (expected: a certificate BoringSSL can serve)");

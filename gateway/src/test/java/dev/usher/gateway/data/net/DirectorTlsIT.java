@@ -124,6 +124,14 @@ class DirectorTlsIT {
     }
 
     @Test
+    void aDirectorMayHaveAKeyOfP521() throws IOException {
+        var files = certificates.issue(folder, "director", "P-521", TestCertificates.NOT_AFTER, "127.0.0.1");
+
+        assertThat(responseOf(gatewayOf(start(files, HttpVersion.HTTP_1_1), Protocol.AUTO, "")))
+                .contains("HTTP_1_1 true a");
+    }
+
+    @Test
     void theServerNameReplacesTheAddress() throws IOException {
         var director = start("collectors.internal", HttpVersion.HTTP_1_1);
 
