@@ -29,9 +29,9 @@ record CredentialExpiry(
 
     static CredentialExpiry of(ClusterSettings cluster, List<ListenerSettings> listeners, @Nullable ValidToken token) {
         var tls = cluster.coordination().tls();
-        var certificates = Stream.of(tls.certificate(), tls.authorityCertificate())
-                .filter(pem -> tls.enabled() && !pem.isEmpty())
-                .flatMap(pem -> Pem.validities(pem).stream().limit(1))
+        var certificates = Stream.of(tls.chainValidities(), Pem.validities(tls.authorityCertificate()))
+                .filter(_ -> tls.enabled())
+                .flatMap(validities -> validities.stream().limit(1))
                 .toList();
         var requirements = listeners.stream()
                 .filter(listener -> listener.routes().stream()

@@ -63,7 +63,7 @@ public final class CertificateGauges {
         var tls = cluster.coordination().tls();
         if (tls.enabled()) {
             // A chain ends with its first expiry, a list of authorities with its last.
-            Pem.validities(tls.certificate()).stream()
+            tls.chainValidities().stream()
                     .min(ValidityPeriod.BY_END)
                     .ifPresent(validity -> found.put(prefix + "/certificate", validity));
             lastToExpire(tls.authorityCertificate()).ifPresent(validity -> found.put(prefix + "/ca", validity));

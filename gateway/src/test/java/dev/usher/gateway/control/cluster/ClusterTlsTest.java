@@ -7,10 +7,14 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.done;
 import static dev.usher.gateway.control.cluster.TestClusterEditing.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.configreader.SecretText;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.TestMeshAuthority;
@@ -103,6 +107,17 @@ class ClusterTlsTest {
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo(Pem.format(rsa.key()));
         assertThat(done(update(request)).settings().coordination().tls()).isEqualTo(stored);
+    }
+
+    @Test
+    void aSurplusCertificateInAFileDoesNotCountAsExpiring() {
+        var old = TestMeshAuthority.selfSigned("CN=old", TestMeshAuthority.keyPair("EC"), BEGIN, BEGIN.plusSeconds(9));
+
+        var declared =
+                new ClusterTls(true, pem(old) + pem(keys), "", new SecretText(key(keys)), EncryptedSecret.NONE, "");
+
+        assertThat(declared.chainValidities())
+                .containsExactly(ValidityPeriod.of(keys.chain().getFirst()));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.usher.gateway.core.config.cluster;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.configreader.SecretText;
+import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
@@ -10,6 +12,7 @@ import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.membership.mesh.MeshCredentials;
 import dev.usher.membership.mesh.MeshPem;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -110,5 +113,17 @@ public record ClusterTls(
     public MeshCredentials credentials(String privateKey) {
         return MeshPem.keys(
                 certificate, privateKey, nullIfEmpty(authorityCertificate), nullIfEmpty(otherTrustedCertificates));
+    }
+
+    /// When the certificates that are presented are valid, the cluster's own first. The store has just those, but a
+    /// file
+    /// may have any bundle.
+    public List<ValidityPeriod> chainValidities() {
+        var all = Pem.validities(certificate);
+        return declaredKey == null || all.size() < 2
+                ? all
+                : credentials(declaredKey.reveal()).chain().stream()
+                        .map(ValidityPeriod::of)
+                        .toList();
     }
 }

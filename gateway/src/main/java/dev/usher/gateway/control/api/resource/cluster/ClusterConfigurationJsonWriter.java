@@ -1,6 +1,6 @@
 package dev.usher.gateway.control.api.resource.cluster;
 
-import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.control.api.json.RecordEncoder;
@@ -13,6 +13,7 @@ import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -63,13 +64,13 @@ final class ClusterConfigurationJsonWriter {
     private static JsonObject tls(ClusterTls tls, boolean declared) {
         return new JsonObject(WITH_NULLS.write(ClusterTls.API_KEYS, declared ? ClusterTls.OFF : tls))
                 .put("enabled", tls.enabled())
-                .put("not_after", notAfter(tls.certificate()))
+                .put("not_after", notAfter(tls.chainValidities()))
                 .put(
                         "private_key_set",
                         tls.declaredKey() != null || !tls.storedKey().isEmpty());
     }
 
-    private static @Nullable String notAfter(String pem) {
-        return pem.isEmpty() ? null : Pem.validities(pem).getFirst().notAfter().toString();
+    private static @Nullable String notAfter(List<ValidityPeriod> chain) {
+        return chain.isEmpty() ? null : chain.getFirst().notAfter().toString();
     }
 }
