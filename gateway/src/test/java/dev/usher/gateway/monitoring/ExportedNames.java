@@ -24,7 +24,7 @@ final class ExportedNames {
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(?:=~|!=|=)\"([^\"]*)\"");
     private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on) \\(([^)]+)\\)");
 
-    /// Labels whose values are names that operators choose.
+    /// Labels whose values are dates, or names that operators choose.
     private static final Set<String> FREE_LABELS = Set.of(
             "job",
             "instance",
@@ -35,6 +35,8 @@ final class ExportedNames {
             "device",
             "addresses",
             "certificate",
+            "not_before",
+            "not_after",
             "folder",
             "fallback");
 

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the TLS settings of clusters in API requests and encrypts private keys. Settings missing from
@@ -69,14 +68,13 @@ public final class ClusterTlsValidator {
                     tls.storedKey(),
                     tls.otherTrustedCertificates());
         }
+        var authority = checked.caCertificate();
         // Released gateways may share the store, and read fewer forms.
         boolean sameKey = !oldKey.isEmpty() && Pem.parseKey(oldKey).equals(checked.key());
         return new ClusterTls(
                 tls.enabled(),
                 Pem.portable(tls.certificate(), checked.chain()),
-                Pem.portable(
-                        tls.authorityCertificate(),
-                        Stream.ofNullable(checked.caCertificate()).toList()),
+                Pem.portable(tls.authorityCertificate(), authority == null ? List.of() : List.of(authority)),
                 null,
                 sameKey ? tls.storedKey() : encrypt(cluster, Pem.format(checked.key())),
                 Pem.portable(tls.otherTrustedCertificates(), checked.alsoTrusted()));

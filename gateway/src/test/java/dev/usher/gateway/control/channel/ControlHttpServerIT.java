@@ -82,7 +82,9 @@ class ControlHttpServerIT {
         var files = authority.issue(folder, "control", "127.0.0.1");
         var settings = new ControlChannelSettings(
                 new HostAndPort("127.0.0.1", 0), null, new CertificateFileSettings(files.certificate(), files.key()));
-        return ControlHttpServer.open(vertx, settings, Buffer.buffer(authority.caPem()), 0, MAX, _ -> {});
+        var credentials = new ControlHttpServer.Credentials(
+                () -> TestCertificates.read(settings.tls()), Buffer.buffer(authority.caPem()));
+        return ControlHttpServer.open(vertx, settings, credentials, 0, MAX, _ -> {});
     }
 
     private SSLSocket connect(int port) {

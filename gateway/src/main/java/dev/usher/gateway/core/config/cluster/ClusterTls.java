@@ -116,8 +116,7 @@ public record ClusterTls(
     }
 
     /// When the certificates that are presented are valid, the cluster's own first. The store has just those, but a
-    /// file
-    /// may have any bundle.
+    /// file may have any bundle.
     public List<ValidityPeriod> chainValidities() {
         var all = Pem.validities(certificate);
         return declaredKey == null || all.size() < 2
