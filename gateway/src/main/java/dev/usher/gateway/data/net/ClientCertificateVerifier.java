@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.pem.Pem;
+import dev.usher.foundation.pem.ValidCertificates;
 import dev.usher.foundation.pem.ValidityPeriod;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,6 +26,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -66,14 +69,31 @@ public final class ClientCertificateVerifier implements X509TrustManager {
         return new ClientCertificateVerifier(authorityFile, authorities, lists);
     }
 
-    /// The same authorities, with those lists of `newer` that they have signed. An authority without one keeps its own.
-    ClientCertificateVerifier withListsOf(ClientCertificateVerifier newer) {
+    /// With the authorities of `previous` in the place of those that were refused. All other changes hold, as the
+    /// removal of an authority must not wait. An authority without a new list keeps its old one.
+    ClientCertificateVerifier without(List<CertificateUse> refused, ClientCertificateVerifier previous, Instant now) {
+        var valid = ValidCertificates.among(uses(), now).ends();
+        var lacking = refused.stream()
+                .flatMap(use -> use.purposes().stream())
+                .filter(purpose -> !valid.containsKey(purpose))
+                .toList();
+        var taken = Stream.concat(
+                        previous.authoritiesWith(use -> !Collections.disjoint(use.purposes(), lacking)),
+                        authoritiesWith(use -> !refused.contains(use)))
+                .toList();
         var merged = new LinkedHashSet<X509CRL>();
-        for (var authority : authorities) {
-            var source = newer.lists.stream().anyMatch(list -> hasSigned(authority, list)) ? newer.lists : lists;
+        for (var authority : taken) {
+            var source = lists.stream().anyMatch(list -> hasSigned(authority, list)) ? lists : previous.lists;
             source.stream().filter(list -> hasSigned(authority, list)).forEach(merged::add);
         }
-        return new ClientCertificateVerifier(authorityFile, authorities, List.copyOf(merged));
+        return new ClientCertificateVerifier(authorityFile, taken, List.copyOf(merged));
+    }
+
+    private Stream<X509Certificate> authoritiesWith(Predicate<CertificateUse> test) {
+        var uses = uses();
+        return IntStream.range(0, uses.size())
+                .filter(i -> test.test(uses.get(i)))
+                .mapToObj(authorities::get);
     }
 
     List<CertificateUse> uses() {

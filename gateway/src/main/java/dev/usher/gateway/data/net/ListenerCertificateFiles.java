@@ -56,8 +56,9 @@ record ListenerCertificateFiles(
         return file == null ? null : ClientCertificateVerifier.load(file, options.revocationLists());
     }
 
-    /// With what `previous` has in the place of each file that was refused.
-    ListenerCertificateFiles without(List<ValidCertificates.Refusal> refusals, ListenerCertificateFiles previous) {
+    /// With what `previous` has in the place of each certificate that was refused.
+    ListenerCertificateFiles without(
+            List<ValidCertificates.Refusal> refusals, ListenerCertificateFiles previous, Instant now) {
         var refused =
                 refusals.stream().map(ValidCertificates.Refusal::certificate).toList();
         var taken = IntStream.range(0, certificates.size())
@@ -65,7 +66,7 @@ record ListenerCertificateFiles(
                 .toList();
         var verifier = clientVerifier;
         if (verifier != null && previous.clientVerifier != null && !Collections.disjoint(refused, verifier.uses())) {
-            verifier = previous.clientVerifier.withListsOf(verifier);
+            verifier = verifier.without(refused, previous.clientVerifier, now);
         }
         return new ListenerCertificateFiles(taken, verifier);
     }

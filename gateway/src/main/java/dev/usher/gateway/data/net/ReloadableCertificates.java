@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// lists apply in both cases. Open connections keep the certificate they began with.
 ///
 /// A file that [ValidCertificates] refuses holds up no other. Without a valid one, an expired certificate is served
-/// with
-/// a warning: many Agents do not check it, and those that do report it.
+/// with a warning: many Agents do not check it, and those that do report it.
 ///
 /// *Thread-safe:* one volatile reference. If a reload releases a context just when a connection takes it,
 /// its reference count shows that, and the connection takes the new one.
@@ -131,7 +130,7 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         var previous = loaded();
         var now = clock.instant();
         var refusals = ValidCertificates.among(uses(), now).refusals(next.uses(), now);
-        use(next.without(refusals, previous.files()));
+        use(next.without(refusals, previous.files(), now));
         previous.release();
         return refusals;
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +75,29 @@ class TlsSessionsIT {
             gateway.reloadCertificates();
 
             assertThatThrownBy(() -> client.resumes(gateway.port())).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void anExpiredAuthorityHoldsUpNoOtherChangeOfItsFile() throws Exception {
+        var removed = new TestCertificates("removed", new TestCertificates(), TestCertificates.NOT_AFTER);
+        var added = new TestCertificates("added", new TestCertificates(), TestCertificates.NOT_AFTER);
+        var expired = authority.crossSign(authority, TestCertificates.NOT_BEFORE.plusSeconds(1));
+        var former = new ResumingClient(authority.serverContext(removed.issue(folder, "former")), "TLSv1.3");
+        write("ca.crt", authority.caPem() + removed.caPem());
+        try (var gateway = mutual().start()) {
+            former.resumes(gateway.port());
+
+            write("ca.crt", TestCertificates.pem(expired) + added.caPem());
+            assertThatThrownBy(gateway::reloadCertificates).hasMessageContaining("ca.crt: valid from");
+
+            assertThatThrownBy(() -> former.resumes(gateway.port())).isInstanceOf(IOException.class);
+            for (var admitted : List.of(agent, added.issue(folder, "next"))) {
+                new ResumingClient(authority.serverContext(admitted), "TLSv1.3").resumes(gateway.port());
+            }
+            assertThat(director.received())
+                    .map(request -> request.field("x-usher-client-subject"))
+                    .containsExactly("CN=former", "CN=agent", "CN=next");
         }
     }
 
