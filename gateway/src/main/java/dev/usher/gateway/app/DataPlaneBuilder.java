@@ -19,6 +19,7 @@ import dev.usher.gateway.data.loop.DataPlaneOptions;
 import dev.usher.gateway.data.loop.EventLoopWatchdog;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.gateway.data.net.ClientTlsContexts;
 import dev.usher.gateway.data.net.ReloadableClientCertificate;
 import dev.usher.gateway.data.net.TicketSecrets;
 import dev.usher.gateway.data.observability.AccessLog;
@@ -105,7 +106,10 @@ final class DataPlaneBuilder {
                 new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
         var loopGuard = new ListenerLoopGuard(context.configuration().listeners(), directorStates, reportChange);
         loopGuard.start(timers);
-        snapshots.beforePublished(health::carryHealthOver);
+        snapshots.beforePublished(next -> {
+            ClientTlsContexts.prepare(next);
+            health.carryHealthOver(next);
+        });
         snapshots.onPublished(loopGuard::apply);
         snapshots.onPublished(health::apply);
         snapshots.onPublished(drainer::apply);

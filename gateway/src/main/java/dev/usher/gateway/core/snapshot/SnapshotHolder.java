@@ -37,7 +37,7 @@ public final class SnapshotHolder {
         }
     }
 
-    /// Sets what is called with each new snapshot before any reader can see it; it must not block.
+    /// Sets what is called with each new snapshot before any reader can see it; the publication waits for it.
     public void beforePublished(Consumer<ConfigurationSnapshot> action) {
         preparation = action;
     }

@@ -1,11 +1,13 @@
 package dev.usher.gateway.data.net;
 
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.OpenSslSessionContext;
 import io.netty.handler.ssl.SslContext;
@@ -16,6 +18,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ public final class ClientTlsContexts implements AutoCloseable {
     private static final Executor CERTIFICATE_CHECKS =
             task -> Thread.ofVirtual().start(task);
 
+    private static final AtomicBoolean PREPARED = new AtomicBoolean();
+
     private final DirectorTls tls;
     private final @Nullable KeyManager clientCertificate;
     private final Map<String, SslContext> contexts = new HashMap<>();
@@ -36,6 +41,22 @@ public final class ClientTlsContexts implements AutoCloseable {
     public ClientTlsContexts(DirectorTls tls, @Nullable KeyManager clientCertificate) {
         this.tls = tls;
         this.clientCertificate = clientCertificate;
+    }
+
+    /// Loads BoringSSL and [PeerSignatureAlgorithms] if `next` is the first snapshot with TLS to Directors. That reads
+    /// files, and would otherwise stop the event loops at their first connection. For the publishing thread.
+    public static void prepare(ConfigurationSnapshot next) {
+        if (PREPARED.get()) {
+            return;
+        }
+        for (var cluster : next.clusters().values()) {
+            for (var service : cluster.services().values()) {
+                var tls = service.tls();
+                if (tls != null && !PREPARED.getAndSet(true) && OpenSsl.isAvailable()) {
+                    ReferenceCountUtil.release(new ClientTlsContexts(tls, null).create(""));
+                }
+            }
+        }
     }
 
     /// Creates the TLS handler of a new connection, which verifies the Director's certificate and its name.

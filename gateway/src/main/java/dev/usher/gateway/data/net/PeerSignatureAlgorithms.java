@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Has a TLS context accept peers with keys of P-521 and Ed25519, which BoringSSL can verify but does not ask for.
 /// Netty has no option for it, so this calls BoringSSL itself. Where that is impossible, the defaults stay.
-/// *Stateless.*
+/// The first use reads files. *Stateless.*
 @SuppressWarnings("restricted")
 final class PeerSignatureAlgorithms {
     private static final System.Logger LOG = System.getLogger(PeerSignatureAlgorithms.class.getName());
