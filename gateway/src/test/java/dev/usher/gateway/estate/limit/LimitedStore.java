@@ -15,21 +15,6 @@ import java.util.List;
 
 /// A store that takes every export, behind nginx with `limit_req`. *Thread-safe.*
 final class LimitedStore implements AutoCloseable {
-    private static final String NGINX = """
-            daemon off; master_process off; pid nginx.pid; events {}
-            http {
-              log_format limit $limit_req_status;
-              access_log requests.log limit;
-              client_max_body_size 4m;
-              client_body_buffer_size 4m;
-              limit_req_zone $binary_remote_addr zone=all:1m rate=%dr/s;
-              limit_req zone=all burst=%d nodelay;
-              limit_req_status %d;
-              limit_req_log_level info;
-              server { listen 127.0.0.1:%d; location / { proxy_pass http://127.0.0.1:%d; } }
-            }
-            """;
-
     final int port = new LocalPorts().findFree();
 
     private final BitSet numbers = new BitSet();
@@ -50,7 +35,21 @@ final class LimitedStore implements AutoCloseable {
         });
         server.start();
         int storePort = server.getAddress().getPort();
-        Files.writeString(folder.resolve("nginx.conf"), NGINX.formatted(rate, 2 * rate, refusal, port, storePort));
+        var configuration = """
+                daemon off; master_process off; pid nginx.pid; events {}
+                http {
+                  log_format limit $limit_req_status;
+                  access_log requests.log limit;
+                  client_max_body_size 4m;
+                  client_body_buffer_size 4m;
+                  limit_req_zone $binary_remote_addr zone=all:1m rate=%dr/s;
+                  limit_req zone=all burst=%d nodelay;
+                  limit_req_status %d;
+                  limit_req_log_level info;
+                  server { listen 127.0.0.1:%d; location / { proxy_pass http://127.0.0.1:%d; } }
+                }
+                """.formatted(rate, 2 * rate, refusal, port, storePort);
+        Files.writeString(folder.resolve("nginx.conf"), configuration);
         nginx = ExternalProgram.start(
                 folder, List.of("nginx", "-e", "stderr", "-p", folder.toString(), "-c", "nginx.conf"));
         nginx.awaitListening(port);

@@ -12,6 +12,7 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.Release;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,24 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// A gateway that sends UDP syslog to a [LimitedStore], and what was seen of it. *Confined to one thread.*
 final class WatchedGateway implements AutoCloseable {
     private static final List<String> JVM_FLAGS = List.of("-Xmx512m");
-    private static final String YAML = """
-            version: 1
-            gateway: {event_loops: 2, data_dir: data}
-            admin:
-              address: 127.0.0.1:%d
-              api_tokens: [{name: it, email: it@example.com, digest: "%s", permissions: %s}]
-            listeners:
-              - name: syslog
-                protocol: udp
-                address: 127.0.0.1:%d
-                director_protocol: otlp_http
-                target: {cluster: logs, service: otlp}
-                %s
-            clusters:
-              - {name: logs, type: pool, directors: [{name: store, address: 127.0.0.1, services: {otlp: %d}}]}
-            """;
 
-    final InetSocketAddress listener = new InetSocketAddress("127.0.0.1", new LocalPorts().findFree());
+    final InetSocketAddress listener =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), new LocalPorts().findFree());
 
     private final String name;
     private final LimitedStore store;
@@ -62,13 +48,28 @@ final class WatchedGateway implements AutoCloseable {
         this.store = store;
         var token = TokenValue.generate(new SecureRandom());
         int adminPort = new LocalPorts().findFree();
-        var yaml = YAML.formatted(
-                adminPort,
-                token.digest(),
-                List.of(Permission.values()),
-                listener.getPort(),
-                spools ? "spool: {}" : "",
-                store.port);
+        var yaml = """
+                version: 1
+                gateway: {event_loops: 2, data_dir: data}
+                admin:
+                  address: 127.0.0.1:%d
+                  api_tokens: [{name: it, email: it@example.com, digest: "%s", permissions: %s}]
+                listeners:
+                  - name: syslog
+                    protocol: udp
+                    address: 127.0.0.1:%d
+                    director_protocol: otlp_http
+                    target: {cluster: logs, service: otlp}
+                    %s
+                clusters:
+                  - {name: logs, type: pool, directors: [{name: store, address: 127.0.0.1, services: {otlp: %d}}]}
+                """.formatted(
+                        adminPort,
+                        token.digest(),
+                        List.of(Permission.values()),
+                        listener.getPort(),
+                        spools ? "spool: {}" : "",
+                        store.port);
         var file = Files.writeString(folder.resolve("gateway.yaml"), yaml).toString();
         var log = folder.resolve("gateway.log");
         this.api = new AdminApi(adminPort, token.reveal());
