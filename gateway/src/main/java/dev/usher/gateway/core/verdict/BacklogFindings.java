@@ -101,7 +101,7 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
         }
         var course = new TroubleCourse(trouble, listener.steps());
         var answers = course.inLast(ListenerFigures.STEPS);
-        var device = course.refusedDevice();
+        var device = course.blamedDevice();
         var words = device == null ? TroubleWords.ofExport(trouble) : TroubleWords.ofOneDevice(trouble);
         return new Finding(
                 backlog.state(),

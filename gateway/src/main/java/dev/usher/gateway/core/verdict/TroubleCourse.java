@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param steps the oldest first; at least one has the trouble
 record TroubleCourse(Trouble trouble, List<Step> steps) {
+    /// If more are refused alike, the cause is at their Director.
+    private static final int FEW_DEVICES = 4;
+
     /// Strangers that are refused in so many steps are likely to be senders.
     static final int PERSISTENT_STEPS = 10;
 
@@ -74,6 +77,12 @@ record TroubleCourse(Trouble trouble, List<Step> steps) {
         }
         var since = ListenerFigures.flowOf(steps.subList(seen.getMin() + 1, steps.size()));
         return since.delivered().count() > 0 ? at(seen.getMax()).sender() : null;
+    }
+
+    /// The same, unless many Devices are refused alike.
+    @Nullable
+    IpAddress blamedDevice() {
+        return inLast(steps.size()).senders().size() > FEW_DEVICES ? null : refusedDevice();
     }
 
     /// In how many steps it met the address that it met in most.

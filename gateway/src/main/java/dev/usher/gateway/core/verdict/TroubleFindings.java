@@ -126,7 +126,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                         .formatted(verbs.getLast(), trouble.unit().of(total))
                 : "%s %s a second (%s in the last minute)"
                         .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total));
-        var sender = listener.repeats(trouble) ? course(trouble).refusedDevice() : minute.sender();
+        var sender = listener.repeats(trouble) ? course(trouble).blamedDevice() : minute.sender();
         var subject = new Finding.Subject(
                 listener.name(),
                 clusters(trouble),
@@ -148,7 +148,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     }
 
     private TroubleWords words(Trouble trouble) {
-        if (listener.repeats(trouble) && course(trouble).refusedDevice() != null) {
+        if (listener.repeats(trouble) && course(trouble).blamedDevice() != null) {
             return TroubleWords.ofOneDevice(trouble);
         }
         return listener.unit() == TrafficUnit.MESSAGES ? TroubleWords.ofExport(trouble) : TroubleWords.of(trouble);

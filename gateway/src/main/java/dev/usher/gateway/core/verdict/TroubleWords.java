@@ -56,9 +56,17 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         words.template,
                         trouble.lost()
                                 ? "They accept other messages. Check these at their sender, or the Directors' limits."
-                                : "The messages are kept. Check the Directors' load and limits,"
-                                        + " and the service's path and headers.")
+                                : "The messages are kept. "
+                                        + adviceForAnswer(trouble.code().substring(Trouble.STATUS.length())))
                 : words;
+    }
+
+    private static String adviceForAnswer(String status) {
+        return switch (status) {
+            case "429" -> "The Directors, or a proxy before them, have reached a limit. Raise it, or add Directors.";
+            case "503" -> "Check the load and limits of the Directors, and of any proxy before them.";
+            default -> "Check the Directors' load and limits, and the service's path and headers.";
+        };
     }
 
     /// For exports of one Device that fail while others are accepted.

@@ -96,6 +96,12 @@ public final class ExportBackoff {
         devices.remove(device);
     }
 
+    /// Whether the Device's own wait goes on.
+    public synchronized boolean delays(Object device, long nowNanos) {
+        var refused = devices.get(device);
+        return refused != null && nowNanos - refused.untilNanos < 0;
+    }
+
     public synchronized boolean holdsBack(Object device, long nowNanos) {
         var refused = devices.get(device);
         return refused != null

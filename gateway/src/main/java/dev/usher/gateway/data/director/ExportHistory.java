@@ -4,7 +4,6 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// What the answers of one endpoint to exports of syslog messages have shown. *Thread-safe:* all event loops share it.
@@ -23,28 +22,24 @@ public final class ExportHistory {
     /// For so long an acceptance explains the refusals that follow it.
     public static final long TRANSIENT_NANOS = Duration.ofSeconds(15).toNanos();
 
-    /// How long Devices wait for requests of their own, before they share some with each other.
-    private static final long SHORTAGE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
-
     public final ExportBackoff backoff = new ExportBackoff();
-    public final ExportOverload overload = new ExportOverload();
-
-    /// For the requests in flight that single Devices have to themselves.
-    public final Semaphore ownRequests = new Semaphore(64);
+    public final ExportBudget budget = new ExportBudget();
 
     /// For each kind of refusal, when messages that had got it were last accepted.
     private final Map<ExchangeOutcome, Long> repeatAcceptedNanos = new ConcurrentHashMap<>();
 
     private volatile long answeredNanos;
-    private @Nullable Long firstShortageNanos;
-    private long lastShortageNanos;
+    private volatile boolean mayHideRejections = true;
     private volatile @Nullable Long acceptedNanos;
     private volatile boolean failing;
     private volatile int limitBytes = BYTES_MAX;
     private volatile long limitNanos;
+    private int largestBytes;
 
     /// @param sentNanos when the request was sent
-    public synchronized void onAccepted(long sentNanos, long nowNanos) {
+    public synchronized void onAccepted(long sentNanos, int bytes, boolean mayHide, long nowNanos) {
+        largestBytes = Math.max(largestBytes, bytes);
+        mayHideRejections = mayHide;
         backoff.onAccepted();
         answeredNanos = nowNanos;
         failing = false;
@@ -69,13 +64,9 @@ public final class ExportHistory {
         return acceptedNanos != null && !failing && nowNanos - answeredNanos <= time.toNanos();
     }
 
-    /// Notes that a Device has found no permit of [#ownRequests], and returns whether that has gone on for too long.
-    public synchronized boolean onNoOwnRequest(long nowNanos) {
-        if (firstShortageNanos == null || nowNanos - lastShortageNanos > SHORTAGE_NANOS_MAX) {
-            firstShortageNanos = nowNanos;
-        }
-        lastShortageNanos = nowNanos;
-        return nowNanos - firstShortageNanos >= SHORTAGE_NANOS_MAX;
+    /// By its last acceptance; true before the first.
+    public boolean mayHideRejections() {
+        return mayHideRejections;
     }
 
     /// Notes that it has accepted the very messages that had got `refusal`.
@@ -86,7 +77,7 @@ public final class ExportHistory {
     /// Whether that has happened lately, as under overload, so that `refusal` says little about its messages.
     public boolean isTransient(ExchangeOutcome refusal, long nowNanos) {
         var last = repeatAcceptedNanos.get(refusal);
-        return last != null && nowNanos - last < TRANSIENT_NANOS;
+        return last != null && nowNanos - last < TRANSIENT_NANOS * (budget.isLimited(nowNanos) ? 2 : 1);
     }
 
     /// Returns whether further requests will be smaller than this one.
@@ -94,6 +85,13 @@ public final class ExportHistory {
         limitBytes = Math.clamp(bytes / 2, BYTES_MIN, bytesMax(nowNanos));
         limitNanos = nowNanos;
         return limitBytes < bytes;
+    }
+
+    /// A limit on bytes never lets a request pass that is larger than its burst.
+    public synchronized void onThrottledForGood(int bytes, long nowNanos) {
+        if (bytes > largestBytes) {
+            onTooLarge(2 * Math.max(largestBytes, bytes / 8), nowNanos);
+        }
     }
 
     /// Whether a request may be so large.

@@ -106,7 +106,10 @@ public final class SampleFigures {
     }
 
     public SampleFigures refusesDevice(Trouble trouble, int delivered) {
-        var device = IpAddress.v4(7);
+        return refusesDevice(trouble, delivered, IpAddress.v4(7));
+    }
+
+    public SampleFigures refusesDevice(Trouble trouble, int delivered, IpAddress device) {
         return fails(
                 trouble,
                 new Trouble.Occurrences(2, 2, device, new DirectorName("a"), Map.of(device, 2L), "blocked"),

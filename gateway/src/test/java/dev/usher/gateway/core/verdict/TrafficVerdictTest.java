@@ -113,6 +113,18 @@ class TrafficVerdictTest {
     }
 
     @Test
+    void manyThrottledDevicesPointToALimitOfTheDirector() {
+        figures.delivers(40, 3);
+        for (int device = 1; device <= 5; device++) {
+            figures.refusesDevice(
+                    new Trouble(false, "status_429", TrafficUnit.REQUESTS, null), 30, IpAddress.v4(device));
+        }
+
+        assertThat(first(UP).subject().sender()).isNull();
+        assertThat(first(UP).words().nextStep()).contains("have reached a limit");
+    }
+
+    @Test
     void onlyDirectorsThatFailedNeedSomebody() {
         figures.delivers(40, 1);
         var up = director("a", null);

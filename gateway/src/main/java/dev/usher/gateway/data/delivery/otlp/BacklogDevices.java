@@ -8,12 +8,15 @@ import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.MessageQueue;
 import dev.usher.gateway.data.delivery.queue.ReplayedQueue;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.ExportBackoff;
+import dev.usher.gateway.data.director.ExportBudget.Purpose;
 import dev.usher.gateway.data.director.ExportHistory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// What the answers have shown of the Devices of one backlog. *Confined to one event loop.*
@@ -24,16 +27,20 @@ final class BacklogDevices {
     /// Refusals with shorter gaps between them count as lasting.
     private static final long GAP_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private static final long TOKEN_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
+
     final BacklogContext backlog;
     final MessageQueue queue;
 
     /// Null for live messages.
     final @Nullable ReplayedQueue replayed;
 
-    private final AcceptedDevices accepted;
+    private final DeviceStandings standings;
     private final SequencedMap<IpAddress, RefusalSearch> searches = new LinkedHashMap<>();
 
     /// Another backlog of the same address may be accepted meanwhile, which says nothing of these messages.
+    private final SequencedMap<IpAddress, DeviceStanding> refused = new LinkedHashMap<>();
+
     private final SequencedMap<IpAddress, SharedRefusal> sharedRefusals = new LinkedHashMap<>();
 
     private @Nullable Long firstRefusalNanos;
@@ -43,11 +50,11 @@ final class BacklogDevices {
 
     private record Key(ListenerCounts listener, IpAddress device, boolean retry) {}
 
-    BacklogDevices(BacklogContext backlog, MessageQueue queue, AcceptedDevices accepted) {
+    BacklogDevices(BacklogContext backlog, MessageQueue queue, DeviceStandings standings) {
         this.backlog = backlog;
         this.queue = queue;
         this.replayed = backlog.owner().replayed();
-        this.accepted = accepted;
+        this.standings = standings;
     }
 
     /// Whether its messages were set aside before, so that their refusal says nothing of a Device or a Director.
@@ -69,36 +76,82 @@ final class BacklogDevices {
         return new Key(queue.accounting.listener(), device, isRetry());
     }
 
-    boolean mayShare(IpAddress device, long nowNanos) {
-        return !isSuspect(device)
-                && !sharedRefusals.containsKey(device)
-                && accepted.mayShare(device, nowNanos)
-                && (!tracksReplay()
-                        || Objects.requireNonNull(replayed).acceptedDevices().contains(device));
+    DeviceStanding standing(IpAddress device) {
+        var own = refused.get(device);
+        return own == null ? standings.of(device) : own;
     }
 
-    boolean sharesAt(EndpointHealth endpoint, IpAddress device, long nowNanos) {
-        return mayShare(device, nowNanos)
-                || needsSharing(endpoint, nowNanos) && mayShareUnderOverload(device, nowNanos);
+    DeviceStanding update(IpAddress device, UnaryOperator<DeviceStanding> change) {
+        var next = change.apply(standing(device));
+        if (isRetry()) {
+            return next;
+        }
+        standings.put(device, next);
+        if (next.state() == DeviceStanding.State.CLEAR || backlog.canSpool().getAsBoolean()) {
+            refused.remove(device);
+        } else if (refused.put(device, next) == null && refused.size() > SEARCHES_MAX) {
+            refused.pollFirstEntry();
+        }
+        return next;
     }
 
-    /// Whether overload makes Devices share requests although none of their own was accepted.
-    boolean needsSharing(EndpointHealth endpoint, long nowNanos) {
-        return endpoint.exports.overload.isPresent(nowNanos) && !waitsForOwnRequests(endpoint);
+    /// Why `device` wants an extra request; null if it goes in the full batch.
+    @Nullable
+    Purpose purposeOf(IpAddress device, ExportHistory director, long nowNanos) {
+        var standing = standing(device);
+        if (isRetry() || standing.state() == DeviceStanding.State.SUSPECT) {
+            return Purpose.SUSPECT;
+        }
+        if (standing.state() == DeviceStanding.State.DIVIDED
+                || standing.state() == DeviceStanding.State.CLEAR && searches.containsKey(device)) {
+            var search = searches.get(device);
+            return search != null && search.isForData() ? Purpose.SEARCH : Purpose.DIVISION;
+        }
+        boolean check =
+                director.mayHideRejections() && (!standing.checked() || beginsReplay(device, director, nowNanos));
+        return check || standings.wasLatelySetAside(device, nowNanos) ? Purpose.CHECK : null;
     }
 
-    /// Waiting in a spool costs only time, while a hidden rejection is a loss.
-    boolean waitsForOwnRequests(EndpointHealth endpoint) {
-        return endpoint.exports.overload.mayHideRejections()
-                && (replayed != null || backlog.canSpool().getAsBoolean());
+    /// What is in the spool only for a limit's pause needs no check.
+    private boolean beginsReplay(IpAddress device, ExportHistory director, long nowNanos) {
+        return tracksReplay()
+                && !Objects.requireNonNull(replayed).acceptedDevices().contains(device)
+                && !director.budget.isLimited(nowNanos)
+                && !repeats(device);
     }
 
-    boolean mayShareUnderOverload(IpAddress device, long nowNanos) {
-        return !isRetry() && accepted.mayShareUnderOverload(device, nowNanos);
+    /// The most Devices in the extra request of `device`.
+    int devicesMax(IpAddress device, Purpose purpose, ExportHistory director, long nowNanos) {
+        var standing = standing(device);
+        boolean alone = purpose != Purpose.DIVISION
+                || standing.state() != DeviceStanding.State.DIVIDED
+                || searches.containsKey(device)
+                || director.mayHideRejections() && hasSpool() && !director.budget.isLimited(nowNanos);
+        return alone ? 1 : standing.devicesMax();
+    }
+
+    /// Whether `device` waits for the extra request that it has not got, or else goes in the full batch.
+    boolean waits(IpAddress device, Purpose purpose, ExportHistory director, long nowNanos) {
+        if (purpose == Purpose.SUSPECT) {
+            return true;
+        }
+        if (!hasSpool() && (backlog.owner().isCritical() || backlog.owner().isClosing())) {
+            return false;
+        }
+        return !standing(device).mayBeInnocent()
+                || !director.budget.isLimited(nowNanos)
+                        && director.budget.onShortage(nowNanos)
+                                < (hasSpool() || purpose != Purpose.CHECK
+                                        ? TOKEN_WAIT_NANOS
+                                        : ExportBackoff.FIRST_NANOS);
+    }
+
+    private boolean hasSpool() {
+        return replayed != null || backlog.canSpool().getAsBoolean();
     }
 
     private boolean tracksReplay() {
-        return replayed != null && replayed.acceptedDevices().size() < AcceptedDevices.DEVICES_MAX;
+        return replayed != null && replayed.acceptedDevices().size() < DeviceStandings.DEVICES_MAX;
     }
 
     /// Whether its messages were refused in a request of their own.
@@ -107,9 +160,19 @@ final class BacklogDevices {
     }
 
     boolean isHeldBack(IpAddress device, EndpointHealth endpoint, long nowNanos) {
-        return !sharesAt(endpoint, device, nowNanos)
-                && !isLastTry()
-                && endpoint.exports.backoff.holdsBack(keyOf(device), nowNanos);
+        var director = endpoint.exports;
+        if (purposeOf(device, director, nowNanos) == null
+                || isLastTry()
+                || !isRetry() && standing(device).isExcused()) {
+            return false;
+        }
+        return repeats(device)
+                ? director.backoff.delays(keyOf(device), nowNanos)
+                : director.backoff.holdsBack(keyOf(device), nowNanos);
+    }
+
+    boolean repeats(IpAddress device) {
+        return !isRetry() && standing(device).state() == DeviceStanding.State.REPEATING;
     }
 
     @Nullable
@@ -125,22 +188,22 @@ final class BacklogDevices {
     }
 
     /// Notes that a request with all the messages that `device` had in an export, and no others, was accepted.
-    void onAccepted(IpAddress device, long nowNanos) {
+    void onAccepted(IpAddress device) {
         searches.remove(device);
         sharedRefusals.remove(device);
         if (!isRetry()) {
-            accepted.onAccepted(device, true, nowNanos);
+            update(device, _ -> DeviceStanding.CHECKED);
         }
         if (tracksReplay()) {
             Objects.requireNonNull(replayed).acceptedDevices().add(device);
         }
     }
 
-    /// Ends the search. The Device still needs a request of its own when the overload is over.
-    void onAcceptedUnderOverload(IpAddress device, long nowNanos) {
+    /// Ends the search, and is no check.
+    void onAcceptedWithOthers(IpAddress device) {
         searches.remove(device);
         sharedRefusals.remove(device);
-        accepted.onAccepted(device, false, nowNanos);
+        update(device, old -> old.checked() ? DeviceStanding.CHECKED : DeviceStanding.NEW);
         firstRefusalNanos = searches.isEmpty() ? null : firstRefusalNanos;
     }
 
@@ -162,14 +225,29 @@ final class BacklogDevices {
                 : endpoint.exports.backoff.refusedSince(keyOf(device), nowNanos);
     }
 
-    void onRefused(IpAddress device, ExportHistory director, LogExporter.Answer answer, long nowNanos) {
-        onDelayed(nowNanos);
-        if (!isRetry()) {
-            accepted.onRefused(device, answer, director.overload.isPresent(nowNanos), nowNanos);
+    /// Returns whether the messages are only to be repeated.
+    boolean onRefused(IpAddress device, DeviceStanding.Refusal refusal) {
+        if (!isRetry() && standing(device).startsAfresh(refusal)) {
+            searches.remove(device);
+            sharedRefusals.remove(device);
+            refusal.director().backoff.forget(keyOf(device));
         }
+        if (!isRetry()
+                && refusal.devices() == 1
+                && refusal.answer().pushesBack()
+                && standing(device).state() != DeviceStanding.State.SUSPECT) {
+            refusal.director().budget.onPushedBackAlone(keyOf(device), refusal.nanos());
+        }
+        if (!isRetry() && update(device, old -> old.after(refusal)).state() == DeviceStanding.State.REPEATING) {
+            searches.remove(device);
+            sharedRefusals.remove(device);
+            return true;
+        }
+        onDelayed(refusal.nanos());
         if (tracksReplay()) {
             Objects.requireNonNull(replayed).acceptedDevices().remove(device);
         }
+        return false;
     }
 
     /// Notes a refusal, or a wait after one.
@@ -210,7 +288,8 @@ final class BacklogDevices {
             return false;
         }
         if (!isRetry()) {
-            accepted.onSetAside(device, nowNanos);
+            update(device, DeviceStanding::afterSetAside);
+            standings.onSetAside(device, nowNanos);
         }
         onMessagesLeft();
         return true;

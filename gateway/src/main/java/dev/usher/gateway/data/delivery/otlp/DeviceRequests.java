@@ -30,7 +30,7 @@ final class DeviceRequests extends RequestSequence {
     private boolean triesWhole;
 
     DeviceRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
-        super(all, callbacks, target);
+        super(all, callbacks, target, true);
         var first = all.items().getFirst();
         this.part = all;
         this.share = first.share();
@@ -43,7 +43,10 @@ final class DeviceRequests extends RequestSequence {
     @Override
     void begin() {
         var search = devices.search(device);
-        int limit = history.backoff.onTry(key) ? 1 : Integer.MAX_VALUE;
+        int limit = history.backoff.onTry(key)
+                        && !history.hasAcceptedSince(callbacks.nowNanos() - ExportHistory.TRANSIENT_NANOS)
+                ? 1
+                : Integer.MAX_VALUE;
         if (search != null) {
             search.onFirstMessage(firstStamp);
             triesWhole = search.triesWhole(history, callbacks.nowNanos());
@@ -69,13 +72,16 @@ final class DeviceRequests extends RequestSequence {
         history.backoff.forget(key);
         devices.onMessagesLeft();
         var search = devices.search(device);
+        if (!devices.isRetry()) {
+            devices.standing(device).onRepeatAccepted(key, 1, part.messages(), callbacks.nowNanos());
+        }
         if (search != null) {
             search.onAccepted(history, part.messages(), callbacks.nowNanos());
         }
         if (whole) {
             // Its refusals at other Directors are over too, and must not count as evidence in a later outage.
             directors().selectable().forEach(each -> each.exports.backoff.forget(key));
-            devices.onAccepted(device, callbacks.nowNanos());
+            devices.onAccepted(device);
         }
     }
 
@@ -84,15 +90,31 @@ final class DeviceRequests extends RequestSequence {
         if (answer.outcome() == ExchangeOutcome.TOO_LARGE && part.messages() > 1) {
             history.onTooLarge(sent.bytes(), nowNanos);
         }
-        long sinceNanos = devices.refusedSince(device, endpoint, nowNanos);
-        boolean overloaded = answer.isUnavailable()
-                && history.hasAcceptedSince(sinceNanos)
-                && history.hasAcceptedSince(nowNanos - ExportHistory.TRANSIENT_NANOS)
-                && devices.mayShareUnderOverload(device, nowNanos);
-        if (overloaded) {
-            history.overload.beginOrExtend(nowNanos);
+        var running = devices.search(device);
+        if (running != null
+                        && running.isForData()
+                        && !devices.standing(device).mayBeInnocent()
+                        && answer.pushesBack()
+                        && history.budget.isLimited(nowNanos)
+                        && history.hasAcceptedSince(nowNanos - ExportHistory.TRANSIENT_NANOS)
+                        && !devices.isLastTry()
+                || devices.onRefused(
+                        device, new DeviceStanding.Refusal(history, answer, 1, part.messages(), nowNanos))) {
+            history.backoff.delay(key, answer.waitNanos(ExportBackoff.FIRST_NANOS, WAIT_MAX), nowNanos);
+            return;
         }
-        devices.onRefused(device, history, answer, nowNanos);
+        long sinceNanos = devices.refusedSince(device, endpoint, nowNanos);
+        var standing = devices.standing(device);
+        if (!devices.isRetry()
+                && standing.strikes() == 1
+                && answer.pushesBack()
+                && !history.budget.isPaused(nowNanos - ExportHistory.TRANSIENT_NANOS)
+                && history.backoff.outageNanos(nowNanos) < 0) {
+            // The others may only have been quicker, so this Device goes first once.
+            history.budget.pause(ExportBackoff.FIRST_NANOS, true, nowNanos);
+            history.backoff.delay(key, answer.waitNanos(ExportBackoff.FIRST_NANOS, WAIT_MAX), nowNanos);
+            return;
+        }
         boolean hasMore = !later.items().isEmpty() || devices.hasMore();
         var refusal = new RefusalSearch.Refusal(
                 history,
@@ -101,7 +123,7 @@ final class DeviceRequests extends RequestSequence {
                 hasMore,
                 sinceNanos,
                 answer.isTimeout() && history.hasAcceptedSince(sent.nanos() + 1));
-        if (overloaded || devices.backlog.canSpool().getAsBoolean()) {
+        if (devices.backlog.canSpool().getAsBoolean()) {
             delay(refusal);
             return;
         }
@@ -189,6 +211,7 @@ final class DeviceRequests extends RequestSequence {
 
     private void onProbeAccepted(RefusalSearch search) {
         history.backoff.forget(key);
+        devices.update(device, old -> old.afterProbeAccepted(callbacks.nowNanos()));
         search.onProbeAccepted(callbacks.nowNanos());
     }
 

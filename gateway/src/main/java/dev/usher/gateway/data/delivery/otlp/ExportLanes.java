@@ -24,12 +24,12 @@ public final class ExportLanes {
     /// Only those that are in use.
     private final Map<Key, Lane> lanes = new HashMap<>();
 
-    private final Map<ListenerCounts, AcceptedDevices> devices = new WeakHashMap<>();
+    private final Map<ListenerCounts, DeviceStandings> devices = new WeakHashMap<>();
 
     record Key(EndpointHealth endpoint, ListenerCounts listener, boolean replay) {}
 
-    synchronized AcceptedDevices devicesOf(ListenerCounts listener) {
-        return devices.computeIfAbsent(listener, _ -> new AcceptedDevices());
+    synchronized DeviceStandings devicesOf(ListenerCounts listener) {
+        return devices.computeIfAbsent(listener, _ -> new DeviceStandings());
     }
 
     /// Returns the export that has taken `batch`, or null if `share` will be woken when there is room.

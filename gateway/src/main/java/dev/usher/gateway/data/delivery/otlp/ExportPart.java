@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// The batches of one request, with those of each Device in order. *Confined to one event loop.*
 final class ExportPart {
@@ -30,6 +31,21 @@ final class ExportPart {
             share.openBatches += pieces.size() - 1;
             return pieces.stream().map(piece -> new Item(share, piece)).toList();
         }
+    }
+
+    record Device(BacklogDevices backlog, IpAddress address) {
+        Object key() {
+            return backlog.keyOf(address);
+        }
+    }
+
+    List<Device> devices(Predicate<Item> which) {
+        return items().stream()
+                .filter(which)
+                .flatMap(item -> IntStream.range(0, item.batch.messages)
+                        .mapToObj(index -> new Device(item.share.devices, item.device(index))))
+                .distinct()
+                .toList();
     }
 
     void add(Item item) {

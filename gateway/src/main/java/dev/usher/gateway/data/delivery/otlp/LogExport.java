@@ -5,21 +5,23 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.ExportBudget.Purpose;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the batches that one event loop has in an [ExportGroup] to one Director by OTLP. As a rule the group makes one
-/// request. A Device that is not among the [AcceptedDevices] gets one of its own beside it.
+/// request. Some Devices get extra requests beside it, as far as the `ExportBudget` allows.
 ///
 /// Batches stay in their queues, and leave them when they are accepted or set aside. Whatever is left at the end waits
 /// again in its backlog. *Confined to one event loop.*
@@ -27,9 +29,6 @@ final class LogExport {
 
     /// How long a message waits for others.
     private static final long LINGER_NANOS = Duration.ofMillis(100).toNanos();
-
-    /// Searches leave so many of [ExportHistory#ownRequests] to the other Devices.
-    private static final int RESERVED_REQUESTS = 16;
 
     final ExportGroup group;
 
@@ -44,6 +43,9 @@ final class LogExport {
     private Timers.@Nullable ScheduledTask timer;
     private boolean started;
     private int sequences;
+
+    /// The batches of a Device that wants an extra request.
+    private record Apart(ExportPart part, BacklogDevices devices, IpAddress device, Purpose purpose, int devicesMax) {}
 
     LogExport(EndpointHealth endpoint, ExportCallbacks callbacks, ExportGroup group) {
         this.endpoint = endpoint;
@@ -99,7 +101,7 @@ final class LogExport {
 
     private void send(@Nullable MergedRequest merged) {
         var shared = new ExportPart();
-        var alone = new ArrayList<ExportPart>();
+        var alone = new ArrayList<Apart>();
         try {
             shares.forEach((share, all) -> alone.addAll(divide(share, all, shared)));
         } catch (RuntimeException | OutOfMemoryError error) {
@@ -107,31 +109,40 @@ final class LogExport {
             shares.keySet().forEach(share -> share.failure = "its export ended with " + cause.code());
             return;
         }
-        var together = new SharedRequests(shared, callbacks, target(false));
-        together.merged = merged;
-        var rest = new ExportPart();
-        var own = ownRequests(alone, rest);
-        var ofRest = new SharedRequests(rest, callbacks, target(false));
-        sequences += 2 + own.size();
+        var isCheck = alone.stream()
+                .collect(Collectors.partitioningBy(
+                        each -> each.purpose == Purpose.CHECK && !each.devices.repeats(each.device)));
+        var searches = extraRequests(isCheck.getOrDefault(false, List.of()), shared);
+        var checks = extraRequests(isCheck.getOrDefault(true, List.of()), shared);
+        var full = new SharedRequests(shared, callbacks, target(false), false);
+        full.merged = merged;
+        sequences += 1 + searches.size() + checks.size();
         if (!shares.isEmpty()) {
             group.onSent(callbacks.nowNanos());
         }
-        together.start(this::onSequenceEnded);
-        ofRest.start(this::onSequenceEnded);
-        own.forEach(each -> each.start(() -> {
-            endpoint.exports.ownRequests.release();
+        // A Director may have room for only the first. What was refused goes before what is new.
+        searches.forEach(this::startExtra);
+        full.start(this::onSequenceEnded);
+        checks.forEach(this::startExtra);
+    }
+
+    private void startExtra(RequestSequence requests) {
+        requests.start(() -> {
+            endpoint.exports.budget.release();
             onSequenceEnded();
-        }));
+        });
     }
 
     /// Returns a part for each Device that goes alone now, and adds those that need not to `shared`.
-    private Collection<ExportPart> divide(ShareProgress share, ExportPart all, ExportPart shared) {
+    private List<Apart> divide(ShareProgress share, ExportPart all, ExportPart shared) {
         var devices = share.devices;
         long nowNanos = callbacks.nowNanos();
         // Each is asked once, as another event loop may change the answer.
-        var known = new HashMap<IpAddress, Boolean>();
-        Function<IpAddress, Boolean> ask = device -> !devices.sharesAt(endpoint, device, nowNanos);
-        Predicate<IpAddress> apart = device -> known.computeIfAbsent(device, ask);
+        var known = new HashMap<IpAddress, Optional<Purpose>>();
+        Function<IpAddress, Optional<Purpose>> ask =
+                device -> Optional.ofNullable(devices.purposeOf(device, endpoint.exports, nowNanos));
+        Predicate<IpAddress> apart =
+                device -> known.computeIfAbsent(device, ask).isPresent();
         var alone = new LinkedHashMap<IpAddress, ExportPart>();
         for (var item : all.items()) {
             for (var piece : item.splitByDevice(apart)) {
@@ -140,51 +151,57 @@ final class LogExport {
             }
         }
         share.hasDevicesApart = !alone.isEmpty() && known.size() > 1;
-        alone.keySet().removeIf(device -> devices.isHeldBack(device, endpoint, nowNanos));
-        return alone.values();
+        var due = new ArrayList<Apart>();
+        alone.forEach((device, part) -> {
+            if (!devices.isHeldBack(device, endpoint, nowNanos)) {
+                var purpose = known.computeIfAbsent(device, ask).orElseThrow();
+                due.add(new Apart(
+                        part,
+                        devices,
+                        device,
+                        purpose,
+                        devices.devicesMax(device, purpose, endpoint.exports, nowNanos)));
+            }
+        });
+        return due;
     }
 
-    /// Parts that get no request wait again in their backlogs.
-    ///
-    /// @param rest gets those that cannot wait, if no request of a Device is free
-    private List<RequestSequence> ownRequests(List<ExportPart> parts, ExportPart rest) {
-        var permits = endpoint.exports.ownRequests;
-        var own = new ArrayList<RequestSequence>();
-        var granted = new ArrayList<ExportPart>();
-        var mixed = new HashSet<ExportPart>();
-        int dealt = 0;
-        for (var part : parts) {
-            var first = part.items().getFirst();
-            var devices = first.share().devices;
-            if (devices.isSuspect(first.device(0))) {
-                if (permits.availablePermits() > RESERVED_REQUESTS && permits.tryAcquire()) {
-                    boolean outage = endpoint.exports.backoff.outageNanos(callbacks.nowNanos()) > 0;
-                    own.add(new DeviceRequests(part, callbacks, target(devices.isRetry() || !outage)));
+    /// Gives the tokens to the smallest parts first, which are nearest to the cause of a refusal. A Device without a
+    /// token joins `full`, or waits again in its backlog.
+    private List<RequestSequence> extraRequests(List<Apart> wanted, ExportPart full) {
+        long nowNanos = callbacks.nowNanos();
+        var requests = new ArrayList<RequestSequence>();
+        var due = wanted.stream()
+                .sorted(Comparator.comparingInt(Apart::devicesMax))
+                .toList();
+        int index = 0;
+        while (index < due.size()) {
+            var first = due.get(index);
+            var together = due.subList(index, index + Math.min(due.size() - index, first.devicesMax));
+            index += together.size();
+            if (endpoint.exports.budget.tryAcquire(first.purpose, nowNanos)) {
+                requests.add(requestOf(together));
+                continue;
+            }
+            for (var each : together) {
+                if (!each.devices.waits(each.device, each.purpose, endpoint.exports, nowNanos)) {
+                    full.addAll(each.part);
                 }
-            } else if (permits.tryAcquire()) {
-                granted.add(part);
-            } else if (!canWait(devices)) {
-                // The other half stays alone, so that ever fewer Devices wait.
-                var host = granted.isEmpty() ? rest : granted.get(dealt++ % Math.ceilDiv(granted.size(), 2));
-                host.addAll(part);
-                mixed.add(host);
             }
         }
-        for (var part : granted) {
-            own.add(
-                    mixed.contains(part)
-                            ? new SharedRequests(part, callbacks, target(false))
-                            : new DeviceRequests(part, callbacks, target(false)));
-        }
-        return own;
+        return requests;
     }
 
-    private boolean canWait(BacklogDevices devices) {
-        if (devices.waitsForOwnRequests(endpoint)) {
-            return true;
+    private RequestSequence requestOf(List<Apart> together) {
+        var first = together.getFirst();
+        boolean outage = endpoint.exports.backoff.outageNanos(callbacks.nowNanos()) > 0;
+        if (together.size() == 1) {
+            boolean suspect = first.devices.isRetry() || first.devices.isSuspect(first.device) && !outage;
+            return new DeviceRequests(first.part, callbacks, target(suspect));
         }
-        var owner = devices.backlog.owner();
-        return !endpoint.exports.onNoOwnRequest(callbacks.nowNanos()) && !owner.isCritical() && !owner.isClosing();
+        var part = new ExportPart();
+        together.forEach(each -> part.addAll(each.part));
+        return new SharedRequests(part, callbacks, target(!outage), true);
     }
 
     private LogExporter.Target target(boolean suspect) {

@@ -60,6 +60,9 @@ public interface LogExporter {
             @Nullable String quote) {
         public static final Answer WITHDRAWN = new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, "withdrawn", -1, 0, null);
 
+        static final Answer TIMEOUT =
+                new Answer(ExchangeOutcome.UNANSWERED, RejectionCause.DIRECTOR_TIMEOUT.code(), -1, 0, null);
+
         public static Answer ofGateway(RejectionCause cause) {
             return new Answer(ExchangeOutcome.ENDED_BY_GATEWAY, cause.code(), -1, 0, null);
         }
@@ -75,6 +78,11 @@ public interface LogExporter {
         /// Whether it is 502, 503 or 504, by which OTLP asks to try again, and names no time.
         boolean isUnavailable() {
             return outcome == ExchangeOutcome.UNAVAILABLE || outcome == ExchangeOutcome.FAILED;
+        }
+
+        /// Whether it is an answer that a limit or an overload gives.
+        boolean pushesBack() {
+            return throttles() || isUnavailable();
         }
 
         /// An acceptance without a body, such as Loki's, cannot tell of a partial success.

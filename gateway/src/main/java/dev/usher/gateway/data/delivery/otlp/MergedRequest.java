@@ -74,11 +74,15 @@ final class MergedRequest {
         }
     }
 
+    synchronized int eventLoops() {
+        return Math.max(1, parts.size());
+    }
+
     synchronized int bytes() {
         return bytes;
     }
 
-    /// True for the first caller only, so that a refused request counts once.
+    /// True for the first caller only, so that a request counts once.
     synchronized boolean reports(Object caller) {
         reporter = reporter == null ? caller : reporter;
         return reporter.equals(caller);

@@ -66,7 +66,7 @@ public final class OtlpTransfers implements Transfers {
         }
         var selectable = directors.selectable();
         var noBetter = selectable.stream()
-                .filter(each -> delayAt(each) >= delay)
+                .filter(each -> each.equals(usual) || delayAt(each) >= delay)
                 .map(EndpointHealth::director)
                 .collect(Collectors.toSet());
         return noBetter.size() == selectable.size()
@@ -84,7 +84,8 @@ public final class OtlpTransfers implements Transfers {
 
     private boolean isHeldBackAt(EndpointHealth endpoint) {
         long nowNanos = callbacks.nowNanos();
-        return endpoint.exports.overload.isPaused(nowNanos)
+        boolean repeat = queue.waitingBytes() > 0 && queue.next().wasTried();
+        return endpoint.exports.budget.holdsBack(repeat, device != null && devices.isSuspect(device), nowNanos)
                 || device != null && devices.isHeldBack(device, endpoint, nowNanos);
     }
 
@@ -130,9 +131,7 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean admitsNext(long nowNanos) {
         var current = Objects.requireNonNull(share);
-        var search = device == null || devices.sharesAt(current.endpoint(), device, nowNanos)
-                ? null
-                : devices.search(device);
+        var search = device == null || devices.repeats(device) ? null : devices.search(device);
         if (search != null
                 && !search.needsProbes()
                 && !devices.isLastTry()

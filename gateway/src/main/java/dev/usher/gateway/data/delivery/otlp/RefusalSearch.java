@@ -142,6 +142,11 @@ final class RefusalSearch {
         return answer != null && director.isTransient(answer.outcome(), nowNanos);
     }
 
+    /// Whether it looks for the cause of an answer that no limit gives.
+    boolean isForData() {
+        return answers.values().stream().noneMatch(LogExporter.Answer::pushesBack);
+    }
+
     Step onWholeRefused() {
         wholeIsNext = false;
         return Step.WAIT;

@@ -1,11 +1,11 @@
 package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
-import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.DirectorSelector;
+import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportHistory;
 import java.util.LinkedHashSet;
@@ -30,6 +30,9 @@ abstract class RequestSequence {
     @Nullable
     MergedRequest merged;
 
+    /// Whether its requests count for the `ExportBudget`.
+    final boolean extra;
+
     private final LogExporter.Target target;
     private Runnable onEnded = () -> {};
     private @Nullable Sent inFlight;
@@ -45,7 +48,8 @@ abstract class RequestSequence {
             int bytes,
             @Nullable IpAddress onlyDevice) {}
 
-    RequestSequence(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
+    RequestSequence(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target, boolean extra) {
+        this.extra = extra;
         this.callbacks = callbacks;
         this.target = target;
         this.endpoint = target.endpoint();
@@ -114,9 +118,17 @@ abstract class RequestSequence {
     private void onAnswer(
             LogExporter.Answer answer, Runnable onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
         var sent = takeInFlight();
+        if (extra) {
+            history.budget.onExtraAnswered(answer.pushesBack(), callbacks.nowNanos());
+        } else if (answer.accepts() && (merged == null || merged.reports(this))) {
+            history.budget.onFullBatchAccepted(callbacks.nowNanos());
+        }
         if (answer.accepts()) {
-            history.onAccepted(sent.nanos, callbacks.nowNanos());
-            history.overload.onAccepted(answer.mayHideRejections());
+            history.onAccepted(
+                    sent.nanos,
+                    merged == null ? sent.bytes : merged.bytes(),
+                    answer.mayHideRejections(),
+                    callbacks.nowNanos());
             confirm(sent, answer);
             merged = null;
             onAccepted.run();
@@ -134,8 +146,11 @@ abstract class RequestSequence {
         }
         var any = shares.iterator().next();
         if (!any.devices.isRetry() && (merged == null || merged.reports(this))) {
-            any.queue.accounting.onExportRefused(
-                    cause(answer.code(), answer), target.suspect() ? sent.onlyDevice : null);
+            boolean blamed = target.suspect()
+                    && !(answer.pushesBack() && history.budget.isLimited(callbacks.nowNanos()))
+                    && sent.onlyDevice != null
+                    && any.devices.standing(sent.onlyDevice).state() == DeviceStanding.State.SUSPECT;
+            any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
 
@@ -175,6 +190,17 @@ abstract class RequestSequence {
     /// To be called before a backlog takes its batches back.
     final void onLeaving(ShareProgress share) {
         var sent = Objects.requireNonNull(inFlight);
+        if (stalledNanos() >= Transfer.STALL_NANOS_MAX) {
+            // A message can be the cause, so the replay does not send the same request.
+            var devices = sent.part.devices(item -> item.share().equals(share));
+            var refusal = new DeviceStanding.Refusal(
+                    history,
+                    LogExporter.Answer.TIMEOUT,
+                    Math.max(devices.size(), shares.size()),
+                    sent.part.messages(),
+                    callbacks.nowNanos());
+            devices.forEach(device -> share.devices.onRefused(device.address(), refusal));
+        }
         shares.remove(share);
         if (shares.isEmpty()) {
             sent.request.cancel();
@@ -200,8 +226,7 @@ abstract class RequestSequence {
         var sent = Objects.requireNonNull(inFlight);
         sent.request.cancel();
         timedOut = true;
-        done.accept(new LogExporter.Answer(
-                ExchangeOutcome.UNANSWERED, RejectionCause.DIRECTOR_TIMEOUT.code(), -1, 0, null));
+        done.accept(LogExporter.Answer.TIMEOUT);
     }
 
     private void end() {

@@ -2,18 +2,15 @@ package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.director.ExportBackoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the batches of several Devices together. After a refusal, each of them gets a request of its own, unless the
-/// Director is overloaded. *Confined to one event loop.*
+/// Sends the batches of several Devices together. That is a full batch, or a part of one that was refused.
+/// *Confined to one event loop.*
 final class SharedRequests extends RequestSequence {
 
     /// The Director's time to wait may be meant for only one of the Devices.
@@ -22,14 +19,8 @@ final class SharedRequests extends RequestSequence {
     private final ArrayDeque<ExportPart> parts = new ArrayDeque<>(2);
     private @Nullable ExportPart current;
 
-    private record Device(BacklogDevices backlog, IpAddress address) {
-        Object key() {
-            return backlog.keyOf(address);
-        }
-    }
-
-    SharedRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
-        super(all, callbacks, target);
+    SharedRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target, boolean extra) {
+        super(all, callbacks, target, extra);
         parts.add(all);
     }
 
@@ -40,33 +31,29 @@ final class SharedRequests extends RequestSequence {
         current = part;
         if (part != null) {
             var body = fit(part, parts::addFirst);
-            var repeated = needsSharing() ? devicesOf(part, MessageBatch::wasTried) : List.<Device>of();
-            send(part, body, () -> onAccepted(repeated), this::onRefused);
+            var repeated = part.devices(item -> extra || item.batch().wasTried());
+            if (extra) {
+                history.backoff.onTry(repeated.getFirst().key());
+            }
+            var whole = merged;
+            send(part, body, () -> onAccepted(repeated, part.messages(), whole), this::onRefused);
         }
     }
 
-    /// Its backlogs are of one listener, and all live or all replayed.
-    private boolean needsSharing() {
-        return shares.iterator().next().devices.needsSharing(endpoint, callbacks.nowNanos());
-    }
-
-    private static List<Device> devicesOf(ExportPart part, Predicate<MessageBatch> batches) {
-        return part.items().stream()
-                .filter(item -> batches.test(item.batch()))
-                .flatMap(item -> IntStream.range(0, item.batch().messages)
-                        .mapToObj(index -> new Device(item.share().devices, item.device(index))))
-                .distinct()
-                .toList();
-    }
-
-    private void onAccepted(List<Device> repeated) {
+    private void onAccepted(List<ExportPart.Device> repeated, int messages, @Nullable MergedRequest sent) {
         long nowNanos = callbacks.nowNanos();
         for (var device : repeated) {
-            history.onRepeatAccepted(ExchangeOutcome.UNAVAILABLE, nowNanos);
-            history.onRepeatAccepted(ExchangeOutcome.FAILED, nowNanos);
-            history.overload.beginOrExtend(nowNanos);
-            history.backoff.forget(device.key());
-            device.backlog.onAcceptedUnderOverload(device.address, nowNanos);
+            if (!extra) {
+                device.backlog()
+                        .standing(device.address())
+                        .onRepeatAccepted(
+                                device.key(),
+                                repeated.size() * (sent == null ? 1 : sent.eventLoops()),
+                                messages,
+                                nowNanos);
+            }
+            directors().selectable().forEach(each -> each.exports.backoff.forget(device.key()));
+            device.backlog().onAcceptedWithOthers(device.address());
         }
         begin();
     }
@@ -90,25 +77,55 @@ final class SharedRequests extends RequestSequence {
             begin();
             return;
         }
-        if (merged == null || merged.reports(this)) {
-            history.onSharedRefusal(sent.nanos());
-            history.backoff.onRefused(answer.code(), nowNanos);
-        }
+        var devices = sent.part().devices(_ -> true);
+        var refusal = new DeviceStanding.Refusal(
+                history,
+                answer,
+                devices.size() * (merged == null ? 1 : merged.eventLoops()),
+                sent.part().messages(),
+                nowNanos);
         long waitNanos = answer.waitNanos(
                 answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,
                 sent.onlyDevice() == null ? WAIT_MAX : DeviceRequests.WAIT_MAX);
-        if (answer.isUnavailable() && needsSharing()) {
-            history.overload.pause(nowNanos);
-        }
-        for (var device : devicesOf(sent.part(), _ -> true)) {
-            if (device.backlog.mayShare(device.address, nowNanos)) {
+        boolean repeats = false;
+        for (var device : devices) {
+            var before = device.backlog().standing(device.address());
+            if (before.state() == DeviceStanding.State.CLEAR) {
                 history.backoff.forget(device.key());
             }
-            device.backlog.onRefused(device.address, history, answer, nowNanos);
-            device.backlog.onRefusedWithOthers(device.address, endpoint, sent.nanos());
-            history.backoff.delay(device.key(), waitNanos, nowNanos);
+            if (device.backlog().onRefused(device.address(), refusal)) {
+                repeats = true;
+            } else {
+                if (before.state() == DeviceStanding.State.REPEATING
+                        && answer.throttles()
+                        && history.budget.isLimited(nowNanos)) {
+                    history.onThrottledForGood(bytes, nowNanos);
+                }
+                device.backlog().onRefusedWithOthers(device.address(), endpoint, sent.nanos());
+                long nanos = before.state() == DeviceStanding.State.REPEATING && sent.onlyDevice() == null
+                        ? Math.min(
+                                waitNanos,
+                                Math.max(
+                                        ExportBackoff.FIRST_NANOS,
+                                        WAIT_MAX.toNanos() - (nowNanos - before.sinceNanos())))
+                        : waitNanos;
+                history.backoff.delay(device.key(), nanos, nowNanos);
+            }
         }
-        if (answer.blamesDirector()) {
+        if (repeats) {
+            boolean hasRoom = answer.waitMillis() < 0 && history.hasAcceptedSince(sent.nanos());
+            history.budget.pause(
+                    hasRoom ? 0 : Math.min(waitNanos, WAIT_MAX.toNanos()), answer.waitMillis() >= 0, nowNanos);
+        }
+        if (merged == null || merged.reports(this)) {
+            if (!extra) {
+                history.onSharedRefusal(sent.nanos());
+            }
+            if (!repeats) {
+                history.backoff.onRefused(answer.code(), nowNanos);
+            }
+        }
+        if (answer.blamesDirector() && !repeats) {
             fail(answer.code());
         }
     }

@@ -311,7 +311,7 @@ class RefusedMessagesTest {
     @Test
     void aDeviceWhoseRefusalOthersWouldHideIsNotConfirmed() {
         var run = withSpool(UDP_TO_TCP, 1);
-        run.status = messages -> messages.stream().allMatch(each -> each.device == 0) ? 400 : 200;
+        run.status = messages -> messages.stream().allMatch(each -> each.device == 0) ? 400 : 204;
 
         run.sendFor(90, 3, 2);
         run.pass(15);
@@ -424,6 +424,22 @@ class RefusedMessagesTest {
         run.pass(30);
 
         assertThat(run.stored).hasSize(540).noneMatch(each -> each.device % 10 == 0);
+    }
+
+    @Test
+    void aDeviceThatKeepsSendingBadLinesSpoilsNoFurtherSharedRequests() {
+        var run = withSpool(TCP, 1);
+        run.refuseBadWith(403);
+        run.sendFor(2, 6, 1);
+        for (int i = 0; i < 5; i++) {
+            run.bad.addAll(run.send(0, 1));
+            run.sendFor(10, 6, 1);
+        }
+
+        assertThat(run.requests)
+                .filteredOn(each -> each.status() == 403)
+                .filteredOn(each -> each.messages().stream().anyMatch(message -> message.device > 0))
+                .hasSize(1);
     }
 
     @Test

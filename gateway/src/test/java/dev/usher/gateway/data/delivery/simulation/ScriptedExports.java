@@ -7,12 +7,14 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.LedgerBalance;
+import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.delivery.otlp.LogExporter;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import io.netty.buffer.ByteBuf;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -146,6 +148,31 @@ final class ScriptedExports {
         assertValidArrived();
         assertThat(stored.stream().sorted(byDevice).toList())
                 .isEqualTo(valid().stream().sorted(byDevice).toList());
+    }
+
+    /// The first promise for refusals: the gateway delivers what `shipper` would, at most `lagMillisMax` later.
+    ///
+    /// @param startMillis before this time, nothing is due
+    void assertKeepsUpWith(PlainShipper shipper, long startMillis, long lagMillisMax) {
+        var messages = world.audit.messages();
+        var plain = Arrays.stream(shipper.deliveryMillis(messages))
+                .map(millis -> Math.max(millis, startMillis))
+                .toArray();
+        while (storedMillis.size() < plain.length && world.time.millis() <= plain[plain.length - 1] + lagMillisMax) {
+            pass(1);
+        }
+        long lagMillis = messages.stream()
+                .mapToLong(each -> storedMillis.getOrDefault(each, world.time.millis()) - plain[each.number])
+                .max()
+                .orElseThrow();
+        assertThat(ledger().dropped()).as("dropped").isZero();
+        assertThat(lagMillis).as("milliseconds behind a plain shipper").isLessThanOrEqualTo(lagMillisMax);
+    }
+
+    /// The troubles that the status would have shown since the last call.
+    Map<Trouble, Trouble.Occurrences> troubles() {
+        gateway.routes.tallies.handOver();
+        return gateway.counters.endStep(0).tally().troubles();
     }
 
     long repeats() {

@@ -1,0 +1,171 @@
+package dev.usher.gateway.data.director;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The extra requests that one endpoint may get beside full batches: those that only serve to find something out.
+///
+/// The budget is a bucket of 64 tokens. An extra request holds a token while it is in flight, and spends it if the
+/// endpoint pushes back. Once the endpoint has shown a limit, every extra request spends its token, and tokens come
+/// back
+/// slowly. *Thread-safe:* all event loops share it.
+public final class ExportBudget {
+    private static final int TOKENS = 64;
+    private static final int TOKENS_A_SECOND = 64;
+
+    /// Searches and suspects leave so many tokens to the other Devices.
+    private static final int RESERVED_TOKENS = 16;
+
+    /// At a limit, time alone fills the bucket to this level. Checks get only what acceptances add to that.
+    private static final int LIMITED_TOKENS = 24;
+
+    private static final int LIMITED_TOKENS_A_SECOND = 4;
+    private static final double TOKENS_OF_ACCEPTANCE = 1.0 / 8;
+    private static final long LIMITED_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long GAP_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long HEAD_START_NANOS = Duration.ofMillis(200).toNanos();
+    private static final int PAUSES_PER_SEARCH = 3;
+
+    private volatile int pauses;
+    private double tokens = TOKENS;
+    private long filledNanos;
+    private int inFlight;
+    private volatile @Nullable Long limitNanos;
+    private volatile @Nullable Pause pause;
+    private @Nullable Repeat lastRepeat;
+    private @Nullable Shortage shortage;
+
+    public enum Purpose {
+        /// To see that a Device is accepted, since a shared answer may not tell.
+        CHECK,
+        /// To find the Device that has caused a refusal.
+        DIVISION,
+        /// To find a message whose Device is refused alone, with an answer that no limit gives.
+        SEARCH,
+        /// To send, or to search, the messages of a Device that is known to be refused.
+        SUSPECT
+    }
+
+    /// @param asked whether the endpoint has named the time
+    private record Pause(long endNanos, boolean asked) {}
+
+    private record Repeat(Object device, long nanos) {}
+
+    private record Shortage(long firstNanos, long lastNanos) {}
+
+    /// [#release] has to follow a success.
+    public synchronized boolean tryAcquire(Purpose purpose, long nowNanos) {
+        fill(nowNanos);
+        int left = switch (purpose) {
+            case CHECK -> isLimited(nowNanos) ? LIMITED_TOKENS : 0;
+            case DIVISION -> 0;
+            case SEARCH, SUSPECT -> RESERVED_TOKENS;
+        };
+        if (tokens - inFlight - 1 < left) {
+            return false;
+        }
+        inFlight++;
+        return true;
+    }
+
+    public synchronized void release() {
+        inFlight--;
+    }
+
+    /// No tokens come back in a pause.
+    private void fill(long nowNanos) {
+        var last = pause;
+        long nanos = Math.min(nowNanos - filledNanos, last == null ? Long.MAX_VALUE : nowNanos - last.endNanos);
+        double seconds = Math.max(0, nanos) / 1e9;
+        double filled = isLimited(nowNanos)
+                ? Math.min(LIMITED_TOKENS + inFlight, tokens + seconds * LIMITED_TOKENS_A_SECOND)
+                : tokens + seconds * TOKENS_A_SECOND;
+        tokens = Math.clamp(filled, tokens, TOKENS);
+        filledNanos = nowNanos;
+    }
+
+    public synchronized void onExtraAnswered(boolean pushedBack, long nowNanos) {
+        fill(nowNanos);
+        tokens -= pushedBack || isLimited(nowNanos) ? 1 : 0;
+        shortage = pushedBack ? null : shortage;
+    }
+
+    /// That ends a pause too, since an endpoint that limits the requests at once has room again.
+    public synchronized void onFullBatchAccepted(long nowNanos) {
+        tokens = Math.min(TOKENS, tokens + TOKENS_OF_ACCEPTANCE);
+        if (isPaused(nowNanos) && !Objects.requireNonNull(pause).asked) {
+            pause = new Pause(nowNanos, false);
+        }
+    }
+
+    /// Lets all Devices wait, so that they share the next request. Each pause costs the checks a token.
+    public synchronized void pause(long nanos, boolean asked, long nowNanos) {
+        if (!isPaused(nowNanos)) {
+            fill(nowNanos);
+            pauses = (pauses + 1) % PAUSES_PER_SEARCH;
+            tokens -= tokens > LIMITED_TOKENS ? 1 : 0;
+        }
+        if (!isPaused(nowNanos + nanos)) {
+            pause = new Pause(nowNanos + nanos, asked);
+        }
+    }
+
+    /// After a pause, repeats have a head start over new messages, and after every third, searches have one over both.
+    /// Else the same backlog could always take the endpoint's last room.
+    public boolean holdsBack(boolean repeat, boolean search, long nowNanos) {
+        int ahead = search ? 0 : (repeat ? 0 : 1) + (pauses == 0 ? 1 : 0);
+        return isPaused(nowNanos - ahead * HEAD_START_NANOS);
+    }
+
+    /// For a time in the past: whether it has been paused since.
+    public boolean isPaused(long nanos) {
+        var last = pause;
+        return last != null && nanos - last.endNanos < 0;
+    }
+
+    /// Notes that messages were accepted which it had pushed back. For one Device, the limit may be that Device's.
+    ///
+    /// @param alone whether `device` had the refused request to itself
+    public synchronized void onRepeatAccepted(Object device, boolean alone, long nowNanos) {
+        if (!alone || followsRepeatOfAnother(device, nowNanos)) {
+            onLimitShown(nowNanos);
+        }
+        lastRepeat = alone ? new Repeat(device, nowNanos) : null;
+    }
+
+    public synchronized void onPushedBackAlone(Object device, long nowNanos) {
+        if (followsRepeatOfAnother(device, nowNanos)) {
+            onLimitShown(nowNanos);
+            lastRepeat = null;
+        }
+    }
+
+    private boolean followsRepeatOfAnother(Object device, long nowNanos) {
+        return lastRepeat != null
+                && !lastRepeat.device.equals(device)
+                && nowNanos - lastRepeat.nanos < ExportHistory.TRANSIENT_NANOS;
+    }
+
+    private void onLimitShown(long nowNanos) {
+        fill(nowNanos);
+        limitNanos = nowNanos;
+    }
+
+    public boolean isLimited(long nowNanos) {
+        return hasShownLimitSince(nowNanos - LIMITED_NANOS);
+    }
+
+    public boolean hasShownLimitSince(long nanos) {
+        var last = limitNanos;
+        return last != null && last - nanos >= 0;
+    }
+
+    /// Notes that a Device has got no token. Returns for how long that has gone on without a push-back.
+    public synchronized long onShortage(long nowNanos) {
+        boolean goesOn = shortage != null && nowNanos - shortage.lastNanos <= GAP_NANOS;
+        shortage = new Shortage(goesOn ? Objects.requireNonNull(shortage).firstNanos : nowNanos, nowNanos);
+        return nowNanos - shortage.firstNanos;
+    }
+}

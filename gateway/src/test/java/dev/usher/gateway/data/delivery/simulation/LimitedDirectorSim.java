@@ -1,0 +1,229 @@
+package dev.usher.gateway.data.delivery.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.usher.gateway.core.verdict.Trouble;
+import dev.usher.gateway.data.delivery.simulation.RequestLimit.Kind;
+import dev.usher.gateway.data.delivery.simulation.SimulatedSetup.Transport;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Up to 2,000 Devices before a Director with a [RequestLimit]. No message is at fault, so the gateway has to keep up
+/// with a [PlainShipper].
+class LimitedDirectorSim {
+    /// The gateway needs some refusals to tell a limit from a Device's fault.
+    private static final int LAG_MILLIS_MAX = 15_000;
+
+    private static final int PAUSE_MILLIS_MAX = 30_000;
+
+    private static final int OUTAGE_START_MILLIS = 10_000;
+
+    /// @param rate the messages of all Devices in a second
+    private record Fleet(Transport transport, int devices, int rate, int eventLoops, boolean spool) {}
+
+    private record Store(RequestLimit limit, int refusal, int acceptance, int answerMillis, Outage outage) {
+        int answer(RequestLimit.Use use, int messages, long millis) {
+            if (millis >= OUTAGE_START_MILLIS && millis < OUTAGE_START_MILLIS + outage.millis) {
+                return outage.status;
+            }
+            return use.admits(messages, millis, answerMillis) ? acceptance : refusal;
+        }
+    }
+
+    private record Outage(int status, int millis) {
+        static final Outage NONE = new Outage(0, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 200, false", "429, 204, false", "429, 204, true", "503, 204, true"})
+    void twoThousandDevicesPassALimitOfFiftyRequestsASecond(int refusal, int acceptance, boolean spool) {
+        var store = new Store(new RequestLimit(Kind.REQUESTS, 50, 100), refusal, acceptance, 5, Outage.NONE);
+
+        var run = audit(new Fleet(Transport.UDP_TO_TCP, 2000, 2000, 1, spool), store, 20, 5_000);
+
+        assertThat(run.requests.size()).isLessThan(20 * 50);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 0", "503, 67108864"})
+    void oneRefusalCausesNoRequestOfEachDevice(int refusal, int spoolBytes) {
+        var run = new ScriptedExports(Transport.UDP_TO_TCP, spoolBytes, 1, world -> world.exportRoundBytes = 1 << 20);
+        run.status = _ -> 204;
+        run.sendFor(5, 200, 1);
+        run.requests.clear();
+        run.status = _ -> run.requests.isEmpty() ? refusal : 204;
+        run.sendFor(5, 200, 1);
+
+        run.assertValidArrivedOnceInOrder();
+        assertThat(run.requests.size()).isLessThan(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, UDP_TO_TCP, 1, false", "403, TCP, 64, true", "503, UDP_TO_TCP, 1, true", "403, TCP, 64, false"})
+    void aBadLineIsFoundWithinTheLimit(int status, Transport transport, int eventLoops, boolean spool) {
+        var fleet = new Fleet(transport, 1000, 200, eventLoops, spool);
+        var run = start(fleet, new Store(new RequestLimit(Kind.REQUESTS, 25, 25), 429, 204, 20, Outage.NONE));
+        var limited = run.status;
+        run.status = messages -> {
+            int answer = limited.applyAsInt(messages);
+            return answer == 204 && messages.stream().anyMatch(run.bad::contains) ? status : answer;
+        };
+        send(run, fleet, 10);
+        run.bad.addAll(run.send(0, 1));
+        send(run, fleet, 70);
+        run.pass(10);
+
+        run.assertValidArrived();
+        assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
+    }
+
+    /// As in Loki, an answer tells only of the last Device, which is a random one.
+    private static int answerOfLoki(ScriptedExports run, List<MessageAudit.Message> messages, IntPredicate throttled) {
+        return throttled.test(messages.get(run.world.random.nextInt(messages.size())).device) ? 429 : 204;
+    }
+
+    @Test
+    void moreStreamsTooManyThanTheBudgetHasTokensAreNotHidden() {
+        var run = new ScriptedExports(Transport.TCP, ScriptedExports.LARGE_SPOOL, 1);
+        run.status = messages ->
+                run.world.time.millis() / 1000 == 25 ? 503 : answerOfLoki(run, messages, device -> device >= 10);
+        run.sendFor(1, 110, 1);
+        run.sendFor(40, 10, 1);
+
+        assertThat(run.stored).hasSize(410).allMatch(each -> each.device < 10);
+    }
+
+    @Test
+    void aRepeatDoesNotHideAThrottledDeviceAmongFew() {
+        var run = new ScriptedExports(Transport.TCP, ScriptedExports.LARGE_SPOOL, 1);
+        run.status = _ -> 204;
+        run.sendFor(2, 8, 1);
+        run.stored.clear();
+        run.requests.clear();
+        run.status = messages -> run.requests.isEmpty() ? 429 : answerOfLoki(run, messages, device -> device == 0);
+        run.sendFor(40, 8, 1);
+
+        assertThat(run.stored).hasSize(7 * 40).allMatch(each -> each.device > 0);
+    }
+
+    /// A plain shipper would repeat its first full batch for ever.
+    @ParameterizedTest
+    @CsvSource({"UDP_TO_TCP, 200, false, 5000", "TCP, 100, true, 20000", "TCP, 3, true, 5000"})
+    void aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch(
+            Transport transport, int devices, boolean spool, int outageMillis) {
+        var fleet = new Fleet(transport, devices, 200, 1, spool);
+        var limit = new RequestLimit(Kind.BYTES, 400 * RequestLimit.MESSAGE_BYTES, 500 * RequestLimit.MESSAGE_BYTES);
+        var run = start(fleet, new Store(limit, 429, 204, 20, new Outage(503, outageMillis)));
+        send(run, fleet, 60);
+        run.pass(50);
+
+        run.assertValidArrived();
+    }
+
+    @Test
+    void theGatewayKeepsUpWithAPlainShipper() {
+        simulate(8);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("simulations")
+    void theSameInManySchedules() {
+        simulate(Integer.getInteger("limit.schedules", 300));
+    }
+
+    private static void simulate(int schedules) {
+        for (int seed = 0; seed < schedules; seed++) {
+            var random = new SplittableRandom(seed);
+            var fleet = anyFleet(random);
+            var store = anyStore(random, fleet);
+            assertThatCode(() -> audit(fleet, store, 70, LAG_MILLIS_MAX))
+                    .as("seed %d: %s, %s", seed, fleet, store)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private static Fleet anyFleet(RandomGenerator random) {
+        int devices = any(random, 1, 3, 10, 40, 200, 2000);
+        return new Fleet(
+                random.nextBoolean() ? Transport.TCP : Transport.UDP_TO_TCP,
+                devices,
+                any(random, 10, 10, 100, 100, 1000),
+                any(random, 1, 2, 64),
+                random.nextBoolean());
+    }
+
+    private static Store anyStore(RandomGenerator random, Fleet fleet) {
+        int requests = any(random, 1, 2, 5, 25, 50);
+        var limit = switch (random.nextInt(4)) {
+            case 0 -> new RequestLimit(Kind.AT_ONCE, 0, any(random, 1, 2, 8));
+            case 1 ->
+                new RequestLimit(
+                        Kind.BYTES,
+                        fleet.rate * RequestLimit.MESSAGE_BYTES * random.nextDouble(0.8, 2),
+                        PlainShipper.BATCH_MESSAGES * RequestLimit.MESSAGE_BYTES * any(random, 1, 3));
+            default -> new RequestLimit(Kind.REQUESTS, requests, any(random, 1, 2 * requests));
+        };
+        // Without a spool, an outage is a loss with any shipper.
+        var outage = fleet.spool && random.nextBoolean()
+                ? new Outage(any(random, 260, 404, 429, 500, 503), random.nextInt(50_000))
+                : Outage.NONE;
+        return new Store(limit, any(random, 429, 503), any(random, 200, 204), any(random, 5, 20, 200), outage);
+    }
+
+    private static int any(RandomGenerator random, int... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private static ScriptedExports audit(Fleet fleet, Store store, int seconds, int lagMillisMax) {
+        var run = start(fleet, store);
+        send(run, fleet, seconds);
+
+        var use = store.limit.new Use();
+        run.assertKeepsUpWith(
+                new PlainShipper(
+                        (messages, millis) -> store.answer(use, messages, millis) == store.acceptance,
+                        store.answerMillis),
+                // The end of an outage can find either of the two in its longest pause.
+                store.outage.millis == 0 ? 0 : OUTAGE_START_MILLIS + store.outage.millis + PAUSE_MILLIS_MAX,
+                lagMillisMax);
+        var troubles = run.troubles();
+        assertThat(troubles.keySet())
+                .as("set aside")
+                .noneMatch(each -> each.code().startsWith(Trouble.ASIDE));
+        assertThat(troubles.values()).as("blames a Device").allMatch(each -> each.sender() == null);
+        return run;
+    }
+
+    private static ScriptedExports start(Fleet fleet, Store store) {
+        var run = new ScriptedExports(fleet.transport, fleet.spool ? ScriptedExports.LARGE_SPOOL : 0, 1, world -> {
+            world.loopDelays = Collections.nCopies(fleet.eventLoops, Duration.ZERO);
+            world.exportRoundBytes = 4 << 20;
+        });
+        var use = store.limit.new Use();
+        run.answerMillis = store.answerMillis;
+        run.status = messages -> store.answer(use, messages.size(), run.world.time.millis());
+        return run;
+    }
+
+    /// The Devices take turns.
+    private static void send(ScriptedExports run, Fleet fleet, int seconds) {
+        int each = Math.max(1, fleet.rate / 10 / fleet.devices);
+        int turn = 0;
+        for (int tenth = 0; tenth < 10 * seconds; tenth++) {
+            for (int sent = 0; sent < fleet.rate / 10; sent += each) {
+                run.send(turn++ % fleet.devices, each);
+            }
+            run.world.time.pass(100);
+        }
+    }
+}
