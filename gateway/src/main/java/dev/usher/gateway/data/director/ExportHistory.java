@@ -14,8 +14,10 @@ public final class ExportHistory {
     /// One message that is too large must not make all requests tiny.
     private static final int BYTES_MIN = 16 << 10;
 
-    /// Loki repeats the resource in each record, and answers 503 when that makes more than 4 MiB.
     private static final int MESSAGES_MAX = 6000;
+
+    /// Loki repeats the resource in each record, adds attributes of its own, and answers 503 above 4 MiB.
+    private static final int EXPANDED_BYTES_MAX = 13 << 18;
 
     private static final long LIMIT_KEPT_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -95,8 +97,10 @@ public final class ExportHistory {
     }
 
     /// Whether a request may be so large.
-    public boolean takes(int bytes, int messages, long nowNanos) {
-        return bytes <= bytesMax(nowNanos) && messages <= MESSAGES_MAX;
+    ///
+    /// @param resourceBytes the size of the resources, counted once for each record
+    public boolean takes(int bytes, int messages, int resourceBytes, long nowNanos) {
+        return bytes <= bytesMax(nowNanos) && messages <= MESSAGES_MAX && bytes + resourceBytes <= EXPANDED_BYTES_MAX;
     }
 
     /// The size of a request before compression.

@@ -224,15 +224,7 @@ class SyslogByOtlpIT {
     @ValueSource(booleans = {false, true})
     void devicesAtOneAddressAreToldApartByTheirCertificates(boolean replayed, @TempDir Path folder) throws IOException {
         var authority = new TestCertificates();
-        var own = authority.issue(folder, "gateway", "localhost");
-        var options = options(TCP
-                        + OTLP
-                        + ", spool: {}, tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s}"
-                                .formatted(
-                                        own.certificate(),
-                                        own.key(),
-                                        Files.writeString(folder.resolve("ca.crt"), authority.caPem())))
-                .dataDir(folder);
+        var options = withClientCertificates(authority, folder);
 
         try (var gateway = options.start()) {
             gateway.setHealth("a", replayed ? DirectorHealth.DOWN : DirectorHealth.UP);
@@ -259,6 +251,36 @@ class SyslogByOtlpIT {
                 .allSatisfy(each -> assertThat(each.resource())
                         .containsEntry("usher.certificate_name", each.text())
                         .containsEntry("tls.client.subject", "CN=" + each.text()));
+    }
+
+    /// Loki copies the names into each line, adds some attributes, and passes at most 4 MiB to an ingester.
+    @Test
+    void aLongSubjectCountsForEachRecordOfARequest(@TempDir Path folder) throws IOException {
+        var authority = new TestCertificates();
+        var name = "fw,OU=%s,O=%<s,L=%<s".formatted("x".repeat(60));
+        var sockets =
+                authority.serverContext(authority.issue(folder, name, "fw")).getSocketFactory();
+        store.status = texts -> texts.size() * (300 + name.length() + 250) > 4 << 20 ? 503 : 204;
+        try (var gateway = withClientCertificates(authority, folder).start();
+                var device = sockets.createSocket("127.0.0.1", gateway.port())) {
+            gateway.setHealth("a", DirectorHealth.DOWN);
+            Sockets.write(device, ("x".repeat(300) + "\n").repeat(15_000));
+            ConnectionFaults.await("all are spooled", () -> gateway.ledger().spooled() == 15_000);
+            gateway.setHealth("a", DirectorHealth.UP);
+
+            awaitSettled(gateway, 15_000);
+            assertThat(store.stored.getFirst().resource().get("tls.client.subject"))
+                    .hasSizeGreaterThan(name.length());
+            assertThat(gateway.messages(Count.POSSIBLY_DUPLICATED)).isZero();
+        }
+    }
+
+    private TestGatewayOptions withClientCertificates(TestCertificates authority, Path folder) throws IOException {
+        var own = authority.issue(folder, "gateway", "localhost");
+        var ca = Files.writeString(folder.resolve("ca.crt"), authority.caPem());
+        var tls = "tls: {certificates: [{cert_file: %s, key_file: %s}], client_ca_file: %s}"
+                .formatted(own.certificate(), own.key(), ca);
+        return options(TCP + OTLP + ", spool: {}, " + tls).dataDir(folder);
     }
 
     private List<String> spool(String listener, Path folder) throws IOException {

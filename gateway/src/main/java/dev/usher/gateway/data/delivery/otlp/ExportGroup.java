@@ -19,6 +19,7 @@ final class ExportGroup {
     private final Map<Executor, LogExport> exports = new LinkedHashMap<>();
     private int gatheredBytes;
     private int gatheredMessages;
+    private int gatheredResourceBytes;
 
     /// The last turn of its lane that it waits for; null until it is due.
     private @Nullable Long lastTurn;
@@ -37,15 +38,22 @@ final class ExportGroup {
     LogExport add(ExportShare share, MessageBatch batch) {
         synchronized (lane.lock) {
             var endpoint = lane.key.endpoint();
-            int bytes = gatheredBytes + batch.bytes.readableBytes() + batch.messages * LogRecords.OVERHEAD_BYTES;
+            int resource = LogRequestBody.resourceBytes(batch.originOr(share.progress.origin));
+            int bytes = gatheredBytes
+                    + batch.bytes.readableBytes()
+                    + batch.messages * LogRecords.OVERHEAD_BYTES
+                    + (share.progress.openBatches == 0 ? resource : 0);
+            int resourceBytes = gatheredResourceBytes + batch.messages * resource;
             int messages = gatheredMessages + batch.messages;
             if (started
-                    || gatheredMessages > 1 && !endpoint.exports.takes(bytes, messages, share.callbacks.nowNanos())) {
+                    || gatheredMessages > 1
+                            && !endpoint.exports.takes(bytes, messages, resourceBytes, share.callbacks.nowNanos())) {
                 start();
                 return null;
             }
             gatheredBytes = bytes;
             gatheredMessages = messages;
+            gatheredResourceBytes = resourceBytes;
 
             var export = exports.computeIfAbsent(share.eventLoop, _ -> new LogExport(endpoint, share.callbacks, this));
             export.add(share.progress, batch, bytes < WORTHWHILE_BYTES);

@@ -66,6 +66,14 @@ final class ExportPart {
         return items().stream().mapToInt(each -> each.batch.messages).sum();
     }
 
+    /// The size of its resources, counted once for each record.
+    int resourceBytes() {
+        return items().stream()
+                .mapToInt(each ->
+                        each.batch.messages * LogRequestBody.resourceBytes(each.batch.originOr(each.share.origin)))
+                .sum();
+    }
+
     /// Removes and returns about its second half. It must have several messages.
     ExportPart halve() {
         if (items().size() == 1) {

@@ -28,6 +28,9 @@ final class LogRequestBody {
     private static final int ATTRIBUTE = 0x0a;
     private static final int SCOPE_LOGS = 0x12;
 
+    /// About the size of a resource without the names of a certificate.
+    private static final int RESOURCE_BYTES = 200;
+
     private final String listener;
     private final Function<IpAddress, @Nullable String> deviceNames;
     private final Map<DeviceKey, OfDevice> devices = new LinkedHashMap<>();
@@ -66,6 +69,11 @@ final class LogRequestBody {
     LogRequestBody(String listener, Function<IpAddress, @Nullable String> deviceNames) {
         this.listener = listener;
         this.deviceNames = deviceNames;
+    }
+
+    /// An estimate. The names of a certificate are among the TLVs.
+    static int resourceBytes(SpoolOrigin origin) {
+        return RESOURCE_BYTES + origin.proxyTlvs().length();
     }
 
     /// @param sources gives the Device of the message with an index

@@ -86,7 +86,8 @@ abstract class RequestSequence {
     /// @param rest gets what is cut off, the last piece first
     final LogRequestBody fit(ExportPart part, Consumer<ExportPart> rest) {
         var body = part.body(callbacks.exporter());
-        while (!history.takes(body.size(), part.messages(), callbacks.nowNanos()) && part.messages() > 1) {
+        while (!history.takes(body.size(), part.messages(), part.resourceBytes(), callbacks.nowNanos())
+                && part.messages() > 1) {
             rest.accept(part.halve());
             body = part.body(callbacks.exporter());
         }
