@@ -389,11 +389,19 @@ public final class SpoolQueue {
             stored += each.batch.messages();
         }
         segments.writer.flush();
-        if (!taken.isEmpty() && taken.getLast().batch.export() != null) {
-            newest = taken.getLast().batch.lastMessage();
-        }
+        noteNewest(taken);
         taken.forEach(each -> each.release.run());
         disk.pendingBytes.addAndGet(-bytes);
+    }
+
+    /// With `spread`, the messages of a Device can move to its own queue in any order.
+    private void noteNewest(List<Pending> written) {
+        var found = newest;
+        for (var each : written) {
+            boolean older = id.device() != null && found != null && each.batch.arrivalMillis() < found.arrivalMillis();
+            found = each.batch.export() == null || older ? found : each.batch;
+        }
+        newest = found == null || written.isEmpty() ? found : found.lastMessage();
     }
 
     /// Shows the event loops what the spool's thread has done, and returns the oldest arrival or `Long.MAX_VALUE`.

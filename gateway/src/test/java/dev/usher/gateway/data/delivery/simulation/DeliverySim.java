@@ -31,6 +31,7 @@ class DeliverySim {
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "24163, an acceptance before a long outage",
+        "25114, the newest message of a Device moves before older ones",
         "26350, giving up what is unwritten",
         "30668, a new message behind a full window of refused ones",
         "52991, a probe after another answer and then throttling",

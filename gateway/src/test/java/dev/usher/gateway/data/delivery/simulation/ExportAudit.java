@@ -298,6 +298,7 @@ final class ExportAudit {
         for (var each : audit.messages()) {
             if (!each.read
                     && (each.isOwed() || stored.contains(each))
+                    && !isHiddenInARow(each)
                     && !(each.invalid && (each.wasAside || looksLikeAnOutage(each)))) {
                 return false;
             }
@@ -305,6 +306,20 @@ final class ExportAudit {
         }
         return held <= left
                 && audit.messages().stream().anyMatch(each -> each.invalid && (!each.read || stored.contains(each)));
+    }
+
+    /// With `spread`, messages that arrive together have no order, so the newest one of a Device can be an invalid one.
+    private boolean isHiddenInARow(Message message) {
+        return world.setup.spread()
+                && !message.invalid
+                && message.sends == 0
+                && audit.messages().stream()
+                        .anyMatch(each -> each.invalid
+                                && each.device == message.device
+                                && each.receivedMillis == message.receivedMillis
+                                && each.sends > 0
+                                && !each.wasAside
+                                && looksLikeAnOutage(each));
     }
 
     /// A search needs the Director to accept something while it runs, which takes some seconds after a fault.
