@@ -27,8 +27,6 @@ final class DeviceRequests extends RequestSequence {
     /// What follows `part` in this export.
     private ExportPart later = new ExportPart();
 
-    private boolean triesWhole;
-
     DeviceRequests(ExportPart all, ExportCallbacks callbacks, LogExporter.Target target) {
         super(all, callbacks, target, true);
         var first = all.items().getFirst();
@@ -49,10 +47,7 @@ final class DeviceRequests extends RequestSequence {
                 : Integer.MAX_VALUE;
         if (search != null) {
             search.onFirstMessage(firstStamp);
-            triesWhole = search.triesWhole(history, callbacks.nowNanos());
-            limit = triesWhole
-                    ? Integer.MAX_VALUE
-                    : Math.min(limit, search.nextMessages(history, callbacks.nowNanos()));
+            limit = Math.min(limit, search.nextMessages(history, callbacks.nowNanos()));
         }
         later = part.keep(devices.isLastTry() || devices.backlog.canSpool().getAsBoolean() ? Integer.MAX_VALUE : limit);
         boolean whole = later.items().isEmpty() && !share.isCutShort;
@@ -138,7 +133,7 @@ final class DeviceRequests extends RequestSequence {
             history.backoff.delay(key, OUTAGE_WAIT_NANOS, nowNanos);
             return;
         }
-        var step = triesWhole && part.messages() > 1 ? search.onWholeRefused() : search.onRefused(refusal, nowNanos);
+        var step = search.onRefused(refusal, nowNanos);
         switch (devices.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
             case CONTINUE -> history.backoff.forget(key);
             case WAIT -> delay(refusal);

@@ -63,7 +63,6 @@ final class RefusalSearch {
     private @Nullable Long acceptedNanos;
     private @Nullable Long firstAsideNanos;
     private boolean throttled;
-    private boolean wholeIsNext;
     private boolean nearEndOfRow;
     private int refusals;
     private int asideInARow;
@@ -120,8 +119,7 @@ final class RefusalSearch {
 
     /// The most messages in the next request.
     int nextMessages(ExportHistory director, long nowNanos) {
-        if (triesWhole(director, nowNanos)
-                || isOverdue(director, nowNanos) && !throttled && acceptsSince(deviceRefused, director, nowNanos)) {
+        if (isOverdue(director, nowNanos) && !throttled && acceptsSince(deviceRefused, director, nowNanos)) {
             return LIMIT_MAX;
         }
         if (asideInARow > 0) {
@@ -129,11 +127,6 @@ final class RefusalSearch {
         }
         boolean untried = limit == LIMIT_MAX || !deviceRefused.containsKey(director);
         return aloneNanos == null && (untried || acceptsSince(deviceRefused, director, nowNanos)) ? limit : 1;
-    }
-
-    /// A Director that lacks room may count requests, so every second one has all messages.
-    boolean triesWhole(ExportHistory director, long nowNanos) {
-        return wholeIsNext && asideInARow == 0 && isTransient(director, nowNanos);
     }
 
     /// Whether the last refusal by `director` is of a kind that repeats have lately overcome.
@@ -145,11 +138,6 @@ final class RefusalSearch {
     /// Whether it looks for the cause of an answer that no limit gives.
     boolean isForData() {
         return answers.values().stream().noneMatch(LogExporter.Answer::pushesBack);
-    }
-
-    Step onWholeRefused() {
-        wholeIsNext = false;
-        return Step.WAIT;
     }
 
     /// Whether the next export needs messages from which to choose a probe.
@@ -185,7 +173,6 @@ final class RefusalSearch {
         // Where room is scarce, what other Devices have got through is no evidence either.
         throttled =
                 refusal.answer.throttles() || refusal.answer.isUnavailable() && isTransient(refusal.director, nowNanos);
-        wholeIsNext = refusal.answer.blamesDirector();
         suspects = refusal.messages;
         last = refusal;
         if (hasSpool && refusal.passedOver && refusal.director.isAccepting(ACCEPTING, nowNanos)) {

@@ -39,7 +39,6 @@ class ExportRulesTest {
         director.ExportOverload.isPaused,               0, devicesShareTheFewRequests TCP 0 8 0
         director.ExportHistory.isTransient,             0, mostMessagesArriveWithinAMinute 503 12300
         delivery.otlp.LogExporter$Answer.mayHideRejections, 0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
-        delivery.otlp.RefusalSearch.triesWhole,         0, mostMessagesArriveWithinAMinute 429 370
         delivery.otlp.AcceptedDevices$Entry.goesAlone,  0, aLineThatAlwaysGetsTheSameAnswerIsStillFound
         """)
     void eachRuleForOverloadIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
