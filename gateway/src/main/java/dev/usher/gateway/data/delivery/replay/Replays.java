@@ -71,18 +71,25 @@ public final class Replays {
             end(queue);
         } else if (finishing && replay.isStuck()) {
             end(queue);
-        } else if (spool.aside.givesWay(queue) && replay.freesNoRoom()) {
+        } else if (queue.id.isAside()) {
+            checkRetry(replay, queue);
+        } else {
+            replay.check();
+        }
+    }
+
+    /// A retry of what is aside must not keep waiting messages from the room that they need.
+    private void checkRetry(Replay replay, SpoolQueue queue) {
+        if (spool.aside.givesWay(queue) && replay.freesNoRoom()) {
             replay.close();
             queue.evictOldest(() -> spool.aside.givesWay(queue));
             end(queue);
-        } else if (queue.id.isAside() && spool.aside.needsRoom() && replay.freesNoRoom()) {
+        } else if (spool.aside.needsRoom() && replay.freesNoRoom()) {
             end(queue);
         } else {
             // A retry leaves what is set aside meanwhile to the next one, and makes way for that of older messages.
-            if (queue.id.isAside()
-                    && (replay.reader.hasReachedEnd()
-                            || (spool.aside.isLastTry(queue) || spool.aside.needsRoom())
-                                    && !spool.aside.givesWay(queue))) {
+            if (replay.reader.hasReachedEnd()
+                    || (spool.aside.isLastTry(queue) || spool.aside.needsRoom()) && !spool.aside.givesWay(queue)) {
                 replay.reader.stop();
             }
             replay.check();

@@ -4,6 +4,7 @@ import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.Receipt;
 import dev.usher.gateway.data.delivery.queue.SyslogTransport;
 import dev.usher.gateway.data.delivery.spool.ClockRun;
+import dev.usher.gateway.data.delivery.spool.QueueName;
 import dev.usher.gateway.data.delivery.spool.Spool;
 import dev.usher.gateway.data.delivery.spool.SpoolBatch;
 import dev.usher.gateway.data.delivery.spool.SpoolChunk;
@@ -25,6 +26,7 @@ public final class SpoolReader {
 
     /// Runs tasks of the replay; if one fails, the replay begins again.
     public final Executor eventLoop;
+    private final boolean isOfOneDevice;
     private final Receipt receipt;
     private final Function<SpoolOrigin, @Nullable DirectorSelector> routes;
     private final ArrayDeque<SpoolBatch> batches = new ArrayDeque<>();
@@ -62,6 +64,7 @@ public final class SpoolReader {
         this.spool = spool;
         this.queue = queue;
         this.eventLoop = eventLoop;
+        this.isOfOneDevice = queue.id instanceof QueueName.OfDevice;
         this.receipt = receipt;
         this.routes = routes;
     }
@@ -156,7 +159,7 @@ public final class SpoolReader {
     /// False if the last read has come to the end, or it reads no more. A Device's queue can also grow while refused
     /// messages leave no room to read, and its search needs the newest message then.
     boolean hasUnread() {
-        return !stopped && (foundMore || queue.id.device() != null && queue.appendedMessages() > appendedAtRead);
+        return !stopped && (foundMore || isOfOneDevice && queue.appendedMessages() > appendedAtRead);
     }
 
     /// Whether a read has found nothing more, now or earlier.
@@ -167,8 +170,7 @@ public final class SpoolReader {
     /// Allows a read after one that came to the end, if the queue has messages.
     public void wake() {
         // Hundreds of Devices can wait in queues of their own, whose empty reads would keep the spool's thread busy.
-        boolean unchanged =
-                queue.id.device() != null && queue.appendedMessages() == appendedAtRead && !queue.hasUnread();
+        boolean unchanged = isOfOneDevice && queue.appendedMessages() == appendedAtRead && !queue.hasUnread();
         exhausted = queue.undeliveredMessages() == 0 || exhausted && unchanged;
         foundMore &= !exhausted;
     }

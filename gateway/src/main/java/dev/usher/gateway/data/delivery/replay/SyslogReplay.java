@@ -48,6 +48,7 @@ public final class SyslogReplay extends Replay {
     private final SyslogTransport transport;
     private final boolean mayShareConnections;
     private final ReplayFraming framing;
+    private final QueueRules rules;
     private final MessageMoves moves;
     private final ReplayBalance balance = new ReplayBalance();
     private final Map<Source, Line> lines = new LinkedHashMap<>();
@@ -102,7 +103,8 @@ public final class SyslogReplay extends Replay {
         this.settings = Objects.requireNonNull(listener.syslog());
         this.mayShareConnections = !listener.sourceAddress().needsOwnConnection();
         this.framing = framing;
-        this.moves = new MessageMoves(reader, ticker);
+        this.rules = QueueRules.of(reader, ticker);
+        this.moves = new MessageMoves(reader, rules);
         this.transport = environment.transport();
     }
 
@@ -149,7 +151,7 @@ public final class SyslogReplay extends Replay {
 
     @Override
     protected boolean readOn() {
-        boolean reading = hasRoom() && moves.mayRead() && reader.read(1) || reader.isReading();
+        boolean reading = hasRoom() && rules.mayRead() && reader.read(1) || reader.isReading();
         resting = !reading && (hasRoom() || !mayHoldMore());
         return true;
     }
@@ -158,7 +160,7 @@ public final class SyslogReplay extends Replay {
         // What waits is all that the next requests can carry. A refused message needs a later one as a probe.
         int rounds = transport.isByteStream() ? WAITING_MAX : HELD_MAX / 2;
         return waitingBytes < rounds * moves.shareOf(environment.roundBytes()) && mayHoldMore()
-                || reader.queue.id.device() != null
+                || rules.readsOnForProbe()
                         && sentRounds() < ROUNDS_MAX
                         && !senders.isEmpty()
                         && senders.stream().allMatch(each -> each.backlog.queue.hasOneMessage());
@@ -190,7 +192,8 @@ public final class SyslogReplay extends Replay {
                         new ArrayList<>(1),
                         new HashMap<>(2),
                         new FirstBatch(run, batch.arrivalMillis(), batch.sentBefore())));
-        boolean overtaken = reader.queue.id.isMain() && line.first.hasOvertaken(batch, run, !transport.isByteStream());
+        boolean overtaken =
+                rules.mayHaveOvertakenBatches() && line.first.hasOvertaken(batch, run, !transport.isByteStream());
         var kind = transport.isByteStream() ? batch.kind() : Kind.OCTET_COUNTED;
         var own = new SenderKey(kind, origin, overtaken);
         // Another connection of the source has come between the lines of an event, so this one is kept apart.
@@ -235,7 +238,7 @@ public final class SyslogReplay extends Replay {
         for (var line : lines.values()) {
             long numberMax = Long.MAX_VALUE;
             var last = line.senders.getLast();
-            boolean stays = !blocked && !moveIfDue(line, full) && !moves.isBehind(last.source());
+            boolean stays = !blocked && !moveIfDue(line, full) && !rules.isBehind(last.source());
             for (var sender : line.senders) {
                 var backlog = sender.backlog;
                 sender.checkEvent(full);

@@ -1,4 +1,5 @@
 /// Brings the queues of a spool back to backlogs. Begin with [Replays] and [Replay]. It imports no way of delivery.
+/// [QueueRules] has what differs between the kinds of queues.
 @NullMarked
 package dev.usher.gateway.data.delivery.replay;
 

@@ -66,7 +66,7 @@ public final class AsideSchedule {
                         && dueNanos.keySet().stream()
                                 .noneMatch(other -> isDue(other)
                                         && other.id.target().equals(target)
-                                        && other.id.asideLevel() > queue.id.asideLevel());
+                                        && QueueName.oldestFirst().compare(other.id, queue.id) < 0);
         return isNext && retried.putIfAbsent(target, queue) == null;
     }
 
@@ -136,9 +136,10 @@ public final class AsideSchedule {
         dueNanos.keySet().removeIf(queue -> queue.segments.all().isEmpty());
         requested.keySet().retainAll(dueNanos.keySet());
         for (var queue : queues) {
-            if (queue.id.isAside() && !queue.segments.all().isEmpty()) {
+            if (queue.id instanceof QueueName.Aside name
+                    && !queue.segments.all().isEmpty()) {
                 // What an earlier process has left may have waited long enough.
-                int level = first(queue).adopted ? 1 : queue.id.asideLevel();
+                int level = first(queue).adopted ? 1 : name.level();
                 dueNanos.putIfAbsent(
                         queue, ticker.nanos() + INTERVALS.get(level - 1).toNanos());
             }

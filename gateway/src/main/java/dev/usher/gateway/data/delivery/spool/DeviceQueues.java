@@ -23,19 +23,20 @@ public final class DeviceQueues {
     private final Map<IpAddress, SpoolQueue> own = new ConcurrentHashMap<>();
     private final NavigableMap<Integer, SpoolQueue> shared = new ConcurrentSkipListMap<>();
 
+    /// Ignores the other kinds of queues.
     void add(SpoolQueue queue) {
-        if (queue.id.device() != null) {
-            own.put(queue.id.device(), queue);
-        } else if (queue.id.isShared()) {
-            shared.put(queue.id.pass(), queue);
+        switch (queue.id) {
+            case QueueName.OfDevice name -> own.put(name.device(), queue);
+            case QueueName.Shared name -> shared.put(name.pass(), queue);
+            case QueueName.Main _, QueueName.Aside _ -> {}
         }
     }
 
     void remove(SpoolQueue queue) {
-        if (queue.id.device() != null) {
-            own.remove(queue.id.device());
-        } else {
-            shared.remove(queue.id.pass());
+        switch (queue.id) {
+            case QueueName.OfDevice name -> own.remove(name.device());
+            case QueueName.Shared name -> shared.remove(name.pass());
+            case QueueName.Main _, QueueName.Aside _ -> {}
         }
     }
 
@@ -59,29 +60,33 @@ public final class DeviceQueues {
     }
 
     /// Whether the passes before that of the shared `queue` have ended.
-    public boolean hasTurn(QueueName queue) {
+    public boolean hasTurn(QueueName.Shared queue) {
         return shared.lowerKey(queue.pass()) == null;
     }
 
     /// Whether it is known which Devices have messages in the shared queues before `queue`.
     boolean knowsSourcesBefore(QueueName queue) {
-        return shared.tailMap(queue.pass(), false).values().stream().allMatch(SpoolQueue::knowsSources);
+        return shared.tailMap(passOf(queue), false).values().stream().allMatch(SpoolQueue::knowsSources);
     }
 
     /// How many messages must be delivered before those that `device` has in `queue`. It errs on the high side.
     long messagesBefore(QueueName queue, IpAddress device) {
-        if (!queue.isMain() && !queue.isShared()) {
-            return 0;
-        }
-        // The queues are read in the direction in which messages move, so that none is missed on its way.
-        long messages = sharedMessagesBefore(queue, device);
-        var ofDevice = own.isEmpty() ? null : own.get(device);
-        return ofDevice == null ? messages : Math.max(messages, ofDevice.messagesAhead(null));
+        return switch (queue) {
+            case QueueName.OfDevice _, QueueName.Aside _ -> 0;
+            // The queues are read in the direction in which messages move, so that none is missed on its way.
+            case QueueName.Main _, QueueName.Shared _ ->
+                Math.max(sharedMessagesBefore(queue, device), ownMessages(device));
+        };
+    }
+
+    private long ownMessages(IpAddress device) {
+        var queue = own.isEmpty() ? null : own.get(device);
+        return queue == null ? 0 : queue.messagesAhead(null);
     }
 
     private long sharedMessagesBefore(QueueName queue, IpAddress device) {
         long messages = 0;
-        for (var each = shared.higherEntry(queue.pass()); each != null; each = shared.higherEntry(each.getKey())) {
+        for (var each = shared.higherEntry(passOf(queue)); each != null; each = shared.higherEntry(each.getKey())) {
             messages = Math.max(messages, each.getValue().messagesUpTo(device));
         }
         return messages;
@@ -90,8 +95,14 @@ public final class DeviceQueues {
     /// Where the messages that `device` has at the head of `from` keep their order.
     QueueName targetOf(QueueName from, IpAddress device, int ownMax) {
         if (sharedMessagesBefore(from, device) == 0 && (own.size() < ownMax || own.containsKey(device))) {
-            return from.ofDevice(device);
+            return new QueueName.OfDevice(from.target(), device);
         }
-        return from.ofPass(Objects.requireNonNullElse(shared.higherKey(from.pass()), from.pass() + 1));
+        int pass = passOf(from);
+        return new QueueName.Shared(from.target(), Objects.requireNonNullElse(shared.higherKey(pass), pass + 1));
+    }
+
+    /// Devices move out of shared queues, and out of the main queue, which counts as the pass before the first.
+    private static int passOf(QueueName queue) {
+        return queue instanceof QueueName.Shared name ? name.pass() : 0;
     }
 }

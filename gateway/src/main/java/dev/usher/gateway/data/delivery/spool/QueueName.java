@@ -4,82 +4,125 @@ import dev.usher.gateway.core.net.IpAddress;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/// The name of a queue's folder. A target has its main queue, and side queues to which replays move messages.
+/// Names a queue of a spool, and says of which kind it is. `toString` gives the name of its folder, which is part of
+/// the stored format. *Immutable.*
 ///
-/// @param device null unless it is the queue of one Device
-/// @param asideLevel 0 unless its messages are set aside; a higher level is tried more rarely
-/// @param pass 0 unless refused Devices share it; see [DeviceQueues]
-public record QueueName(String target, @Nullable IpAddress device, int asideLevel, int pass) {
+/// Messages enter the [Main] queue of their target. The other kinds are side queues, to which replays move messages
+/// that a Director refuses. Messages only move to the right, and may skip queues:
+///
+/// ```
+/// Main ──▶ Shared 1 ──▶ Shared 2 … ──▶ OfDevice ──▶ Aside 1 ──▶ … Aside 4 ◀─▶ Aside 5
+/// ```
+public sealed interface QueueName {
 
-    /// The last two levels take turns, as a retry moves what stays refused to another queue.
-    static final int LEVEL_MAX = 5;
+    String target();
 
-    /// Messages move out of the head of a queue, so a Device's earlier ones are aside, and then in its own queue.
-    static final Comparator<QueueName> OLDEST_FIRST = Comparator.comparing(QueueName::target)
-            .thenComparing(QueueName::asideLevel, Comparator.reverseOrder())
-            .thenComparing(name -> name.device == null)
-            .thenComparing(QueueName::pass, Comparator.reverseOrder());
-
-    private static final Pattern SIDE = Pattern.compile(
-            "([^+]+)\\+(?:aside-([1-5])|device-([0-9a-f]{16})([0-9a-f]{16})|devices-([1-9][0-9]{0,8}))");
-
-    public static QueueName parse(String folder) {
-        var side = SIDE.matcher(folder);
-        if (!side.matches()) {
-            return new QueueName(folder, null, 0, 0);
+    /// Takes all messages that a listener spools for `target`.
+    record Main(String target) implements QueueName {
+        @Override
+        public String toString() {
+            return target;
         }
-        if (side.group(2) != null) {
-            return new QueueName(side.group(1), null, Integer.parseInt(side.group(2)), 0);
+    }
+
+    /// Holds the messages of one refused Device, so that they delay no other Device.
+    record OfDevice(String target, IpAddress device) implements QueueName {
+        private static final Pattern FOLDER = Pattern.compile("([^+]+)\\+device-([0-9a-f]{16})([0-9a-f]{16})");
+
+        @Override
+        public String toString() {
+            var hex = HexFormat.of();
+            return target + "+device-" + hex.toHexDigits(device.high()) + hex.toHexDigits(device.low());
         }
-        if (side.group(5) != null) {
-            return new QueueName(side.group(1), null, 0, Integer.parseInt(side.group(5)));
+    }
+
+    /// Holds the messages of the refused Devices for which no queue of their own is left.
+    ///
+    /// @param pass from 1; see [DeviceQueues]
+    record Shared(String target, int pass) implements QueueName {
+        private static final Pattern FOLDER = Pattern.compile("([^+]+)\\+devices-([1-9][0-9]{0,8})");
+
+        @Override
+        public String toString() {
+            return target + "+devices-" + pass;
         }
-        var device = new IpAddress(
-                HexFormat.fromHexDigitsToLong(side.group(3)), HexFormat.fromHexDigitsToLong(side.group(4)));
-        return new QueueName(side.group(1), device, 0, 0);
     }
 
-    public boolean isMain() {
-        return !isOfDevices() && !isAside();
+    /// Holds messages that stay refused. Later messages do not wait for them.
+    ///
+    /// @param level from 1; the [AsideSchedule] retries a higher level more rarely
+    record Aside(String target, int level) implements QueueName {
+        private static final int LEVEL_MAX = 5;
+        private static final Pattern FOLDER = Pattern.compile("([^+]+)\\+aside-([1-5])");
+
+        /// The last two levels take turns, as a retry moves what stays refused to another queue.
+        @Override
+        public Aside nextAside() {
+            return new Aside(target, level == LEVEL_MAX ? LEVEL_MAX - 1 : level + 1);
+        }
+
+        @Override
+        public String toString() {
+            return target + "+aside-" + level;
+        }
     }
 
-    /// Whether it is one of the [DeviceQueues].
-    public boolean isOfDevices() {
-        return device != null || isShared();
+    /// A folder whose name is not that of a side queue is a main queue.
+    static QueueName parse(String folder) {
+        var own = OfDevice.FOLDER.matcher(folder);
+        if (own.matches()) {
+            long high = HexFormat.fromHexDigitsToLong(own.group(2));
+            long low = HexFormat.fromHexDigitsToLong(own.group(3));
+            return new OfDevice(own.group(1), new IpAddress(high, low));
+        }
+        var shared = Shared.FOLDER.matcher(folder);
+        if (shared.matches()) {
+            return new Shared(shared.group(1), Integer.parseInt(shared.group(2)));
+        }
+        var aside = Aside.FOLDER.matcher(folder);
+        if (aside.matches()) {
+            return new Aside(aside.group(1), Integer.parseInt(aside.group(2)));
+        }
+        return new Main(folder);
     }
 
-    public boolean isShared() {
-        return pass > 0;
+    /// Whether its messages entered the spool here, and were not moved.
+    default boolean isMain() {
+        return this instanceof Main;
     }
 
-    public boolean isAside() {
-        return asideLevel > 0;
-    }
-
-    public QueueName ofDevice(IpAddress source) {
-        return new QueueName(target, source, 0, 0);
-    }
-
-    QueueName ofPass(int number) {
-        return new QueueName(target, null, 0, number);
+    /// Whether its messages count as set aside, and not as backlog.
+    default boolean isAside() {
+        return this instanceof Aside;
     }
 
     /// The queue for those of its messages that stay refused.
-    public QueueName nextAside() {
-        return new QueueName(target, null, asideLevel == LEVEL_MAX ? LEVEL_MAX - 1 : asideLevel + 1, 0);
+    default Aside nextAside() {
+        return new Aside(target(), 1);
     }
 
-    @Override
-    public String toString() {
-        if (device != null) {
-            return target + "+device-" + HexFormat.of().toHexDigits(device.high())
-                    + HexFormat.of().toHexDigits(device.low());
-        }
-        if (isShared()) {
-            return target + "+devices-" + pass;
-        }
-        return isAside() ? target + "+aside-" + asideLevel : target;
+    /// Messages move out of the head of a queue, so the earliest ones of a Device have moved furthest.
+    static Comparator<QueueName> oldestFirst() {
+        return Comparator.comparing(QueueName::target)
+                .thenComparingInt(QueueName::rankOfKind)
+                .thenComparingInt(QueueName::rankWithinKind);
+    }
+
+    private int rankOfKind() {
+        return switch (this) {
+            case Aside _ -> 0;
+            case OfDevice _ -> 1;
+            case Shared _ -> 2;
+            case Main _ -> 3;
+        };
+    }
+
+    private int rankWithinKind() {
+        return switch (this) {
+            case Aside aside -> -aside.level;
+            case Shared shared -> -shared.pass;
+            case Main _, OfDevice _ -> 0;
+        };
     }
 }

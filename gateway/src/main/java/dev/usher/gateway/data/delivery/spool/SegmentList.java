@@ -39,7 +39,10 @@ final class SegmentList {
     private long leftBytes;
 
     SegmentList(SpoolDisk disk, QueueName queue) {
-        this.readsLittle = !queue.isMain() && !queue.isShared();
+        this.readsLittle = switch (queue) {
+            case QueueName.OfDevice _, QueueName.Aside _ -> true;
+            case QueueName.Main _, QueueName.Shared _ -> false;
+        };
         this.disk = disk;
         this.writer = new SegmentWriter(disk, queue, segments);
     }

@@ -88,7 +88,7 @@ final class SegmentWriter {
 
     /// Each Device's queue keeps the replayed part of one segment.
     private long segmentBytes() {
-        return queue.device() == null ? disk.segmentBytes() : Math.max(4096, disk.segmentBytes() / 32);
+        return queue instanceof QueueName.OfDevice ? Math.max(4096, disk.segmentBytes() / 32) : disk.segmentBytes();
     }
 
     /// The messages of a side queue were counted when they entered the main one.

@@ -138,7 +138,7 @@ public final class SideQueues {
     /// writing goes on. To be called on the spool's thread.
     void findSources() {
         for (var queue : queues.values()) {
-            for (var segment : queue.id.isShared() ? queue.segments.all() : List.<Segment>of()) {
+            for (var segment : queue.id instanceof QueueName.Shared ? queue.segments.all() : List.<Segment>of()) {
                 if (!segment.sourcesKnown && !scanning) {
                     scanning = true;
                     disk.execute(() -> scan(queue, segment));
@@ -162,7 +162,8 @@ public final class SideQueues {
     /// Forgets the queues of Devices that have caught up. To be called on the spool's thread.
     void removeEmpty() {
         for (var queue : queues.values()) {
-            if (queue.id.isOfDevices() && queue.segments.all().isEmpty() && tryRemove(queue)) {
+            boolean isOfDevices = queue.id instanceof QueueName.OfDevice || queue.id instanceof QueueName.Shared;
+            if (isOfDevices && queue.segments.all().isEmpty() && tryRemove(queue)) {
                 disk.storage.tryDelete(disk.folder.resolve(queue.name));
             }
         }

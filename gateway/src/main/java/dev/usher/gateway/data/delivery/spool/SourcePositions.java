@@ -10,9 +10,11 @@ sealed interface SourcePositions {
     int BUCKETS = 4096;
 
     static SourcePositions of(QueueName queue) {
-        return queue.isShared()
-                ? new Exact(new ConcurrentHashMap<>())
-                : new Hashed(new AtomicLongArray(queue.isMain() ? BUCKETS : 1));
+        return switch (queue) {
+            case QueueName.Main _ -> new Hashed(new AtomicLongArray(BUCKETS));
+            case QueueName.Shared _ -> new Exact(new ConcurrentHashMap<>());
+            case QueueName.OfDevice _, QueueName.Aside _ -> new Hashed(new AtomicLongArray(1));
+        };
     }
 
     /// Whether messages of `source` may be appended.

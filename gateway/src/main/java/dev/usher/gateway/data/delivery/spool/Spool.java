@@ -297,22 +297,7 @@ public final class Spool {
     }
 
     private void publish() {
-        long oldest = Long.MAX_VALUE;
-        // A message that another process has moved must show in its Device's queue before the main one seems empty.
-        for (var queue : queues()) {
-            if (!queue.id.isMain() && !queue.id.isShared()) {
-                long ofQueue = queue.publish();
-                oldest = queue.id.isAside() ? oldest : Math.min(oldest, ofQueue);
-            }
-        }
-        for (var queue : queues()) {
-            if (queue.id.isMain()) {
-                for (var shared : queue.deviceQueues.shared()) {
-                    oldest = Math.min(oldest, shared.publish());
-                }
-                oldest = Math.min(oldest, queue.publish());
-            }
-        }
+        long oldest = publishQueues();
         sideQueues.publish();
         aside.publish();
         var now = new Counts(
@@ -336,6 +321,30 @@ public final class Spool {
             reported = now;
         }
         counts = now;
+    }
+
+    /// Returns the oldest arrival among the messages that are not aside, or `Long.MAX_VALUE`.
+    private long publishQueues() {
+        long oldest = Long.MAX_VALUE;
+        // A message that another process has moved must show in its Device's queue before the main one seems empty.
+        for (var queue : queues()) {
+            switch (queue.id) {
+                case QueueName.Aside _ -> queue.publish();
+                case QueueName.OfDevice _ -> oldest = Math.min(oldest, queue.publish());
+                case QueueName.Shared _, QueueName.Main _ -> {
+                    // These follow below, in the order of their messages.
+                }
+            }
+        }
+        for (var queue : queues()) {
+            if (queue.id.isMain()) {
+                for (var shared : queue.deviceQueues.shared()) {
+                    oldest = Math.min(oldest, shared.publish());
+                }
+                oldest = Math.min(oldest, queue.publish());
+            }
+        }
+        return oldest;
     }
 
     private Content content(long oldestMillis) {

@@ -126,7 +126,7 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
     public long forEachBatch(Predicate<QueueName> queues, BiConsumer<String, SpoolBatch> visitor) throws IOException {
         var names = SpoolFiles.segments(path).stream()
                 .filter(name -> queues.test(QueueName.parse(name.queue())))
-                .sorted(Comparator.comparing(name -> QueueName.parse(name.queue()), QueueName.OLDEST_FIRST))
+                .sorted(Comparator.comparing(name -> QueueName.parse(name.queue()), QueueName.oldestFirst()))
                 .toList();
         long damaged = 0;
         for (var name : names) {

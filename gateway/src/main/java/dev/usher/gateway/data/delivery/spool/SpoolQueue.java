@@ -398,7 +398,9 @@ public final class SpoolQueue {
     private void noteNewest(List<Pending> written) {
         var found = newest;
         for (var each : written) {
-            boolean older = id.device() != null && found != null && each.batch.arrivalMillis() < found.arrivalMillis();
+            boolean older = id instanceof QueueName.OfDevice
+                    && found != null
+                    && each.batch.arrivalMillis() < found.arrivalMillis();
             found = each.batch.export() == null || older ? found : each.batch;
         }
         newest = found == null || written.isEmpty() ? found : found.lastMessage();

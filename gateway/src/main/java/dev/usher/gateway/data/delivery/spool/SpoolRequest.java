@@ -69,7 +69,11 @@ public record SpoolRequest(
     }
 
     boolean concerns(QueueName queue) {
-        return queue.isAside() == (action != Action.DISCARD_BACKLOG)
-                && (source == null || queue.device() == null || source.equals(queue.device()));
+        return switch (queue) {
+            case QueueName.Aside _ -> action != Action.DISCARD_BACKLOG;
+            case QueueName.Main _, QueueName.Shared _ -> action == Action.DISCARD_BACKLOG;
+            case QueueName.OfDevice own ->
+                action == Action.DISCARD_BACKLOG && (source == null || source.equals(own.device()));
+        };
     }
 }

@@ -90,7 +90,7 @@ class DeliverySim {
             delivery.replay.SyslogReplay.canAbort,     1, given up without a reason
             delivery.otlp.RefusalSearch.hasLasted,     1, overtaken
             delivery.replay.MessageMoves.isDue,        0, delayed by another Device
-            delivery.replay.MessageMoves.isBehind,     0, overtaken
+            delivery.replay.QueueRules.isBehind,       0, overtaken
             delivery.replay.MessageMoves.lacksRoom,    1, given up without a reason
             director.ExportBackoff.isPaused,           0, too many requests in an outage
             delivery.spool.SpoolSync.start,            0, lost uncounted

@@ -49,9 +49,9 @@ class ExportRulesTest {
     @CsvSource(textBlock = """
         delivery.spool.SourcePositions$Exact.takes, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
         delivery.spool.DeviceQueues.sharedMessagesBefore, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
-        delivery.replay.PassSchedule.isDue,         0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
-        delivery.replay.PassSchedule.isAtEnd,       0, eachPassEndsAlthoughTheDevicesGoOnSending
-        delivery.replay.PassSchedule.isDue,         1, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.replay.SharedQueueRules.isPassDue, 0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.replay.SharedQueueRules.isAtEnd,   0, eachPassEndsAlthoughTheDevicesGoOnSending
+        delivery.replay.SharedQueueRules.isPassDue, 1, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
         delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
         delivery.spool.DeviceQueues.hasTurn,        1, noPassBeginsWhileAnotherWaitsForAnAnswer

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.delivery.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.data.delivery.spool.QueueName;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -212,7 +213,7 @@ class ManyThrottledDevicesTest {
 
     private static List<Integer> passes(ScriptedExports run) {
         return Objects.requireNonNull(run.gateway.spool()).queues().stream()
-                .map(queue -> queue.id.pass())
+                .map(queue -> queue.id instanceof QueueName.Shared shared ? shared.pass() : 0)
                 .filter(pass -> pass > 0)
                 .sorted()
                 .toList();

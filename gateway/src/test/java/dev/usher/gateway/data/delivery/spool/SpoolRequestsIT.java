@@ -32,7 +32,7 @@ class SpoolRequestsIT {
     private static final String ASIDE = "default+aside-1";
     private static final IpAddress BAD = IpAddress.v4(1);
     private static final IpAddress GOOD = IpAddress.v4(2);
-    private static final String OF_BAD = QueueName.parse(MAIN).ofDevice(BAD).toString();
+    private static final String OF_BAD = new QueueName.OfDevice(MAIN, BAD).toString();
 
     private final FakeTicker time = new FakeTicker();
     private final FailingStorage storage = new FailingStorage();
