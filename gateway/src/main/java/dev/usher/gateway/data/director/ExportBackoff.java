@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.director;
 
 import dev.usher.gateway.core.exchange.HashKeys;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -11,9 +10,6 @@ import java.util.SequencedMap;
 /// one try, in turns. *Thread-safe:* one monitor.
 public final class ExportBackoff {
 
-    public static final long FIRST_NANOS = Duration.ofSeconds(1).toNanos();
-
-    private static final long NANOS_MAX = Duration.ofSeconds(30).toNanos();
     private static final int DOUBLINGS_MAX = 5;
     private static final int REFUSALS_OF_OUTAGE = 3;
     private static final int TRIES_MAX = 64;
@@ -54,7 +50,7 @@ public final class ExportBackoff {
             turnNanos = pauseEndNanos;
         }
         triesLeft = TRIES_MAX;
-        long nanos = Math.min(NANOS_MAX, FIRST_NANOS << Math.min(pauses++, DOUBLINGS_MAX));
+        long nanos = Math.min(ExportTimes.WAIT_MAX, ExportTimes.WAIT << Math.min(pauses++, DOUBLINGS_MAX));
         // The jitter keeps gateways out of step.
         pauseEndNanos = nowNanos + nanos - Math.floorMod(HashKeys.mix(nowNanos), nanos / 10);
     }
@@ -66,6 +62,10 @@ public final class ExportBackoff {
     /// Whether `answer` is that of an outage, and so says nothing of its request.
     public synchronized boolean refusesAllWith(String answer) {
         return pauses > 0 && answer.equals(lastAnswer);
+    }
+
+    public synchronized boolean isOutage() {
+        return pauses > 0;
     }
 
     /// For how long it has refused everything; negative if it does not.
@@ -83,13 +83,15 @@ public final class ExportBackoff {
 
     /// A wait that doubles while the Device stays refused.
     public long growingDelay(Object device, long nowNanos) {
-        return Math.clamp(nowNanos - refusedSince(device, nowNanos), FIRST_NANOS, NANOS_MAX);
+        return Math.clamp(nowNanos - refusedSince(device, nowNanos), ExportTimes.WAIT, ExportTimes.WAIT_MAX);
     }
 
     /// `nowNanos` if it was not refused lately.
     public synchronized long refusedSince(Object device, long nowNanos) {
         var refused = devices.get(device);
-        return refused == null || nowNanos - refused.untilNanos > 2 * NANOS_MAX ? nowNanos : refused.firstNanos;
+        return refused == null || nowNanos - refused.untilNanos > 2 * ExportTimes.WAIT_MAX
+                ? nowNanos
+                : refused.firstNanos;
     }
 
     public synchronized void forget(Object device) {

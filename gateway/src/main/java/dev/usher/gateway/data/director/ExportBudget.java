@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.director;
 
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The budget is a bucket of 64 tokens. An extra request holds a token while it is in flight, and spends it if the
 /// endpoint pushes back. Once the endpoint has shown a limit, every extra request spends its token, and tokens come
-/// back
-/// slowly. *Thread-safe:* all event loops share it.
+/// back slowly. *Thread-safe:* all event loops share it.
 public final class ExportBudget {
     private static final int TOKENS = 64;
     private static final int TOKENS_A_SECOND = 64;
@@ -22,10 +20,7 @@ public final class ExportBudget {
 
     private static final int LIMITED_TOKENS_A_SECOND = 4;
     private static final double TOKENS_OF_ACCEPTANCE = 1.0 / 8;
-    private static final long LIMITED_NANOS = Duration.ofMinutes(1).toNanos();
-    private static final long GAP_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private static final long HEAD_START_NANOS = Duration.ofMillis(200).toNanos();
     private static final int PAUSES_PER_SEARCH = 3;
 
     private volatile int pauses;
@@ -74,8 +69,11 @@ public final class ExportBudget {
         inFlight--;
     }
 
-    /// No tokens come back in a pause.
+    /// No tokens come back in a pause. The clock of one event loop can be behind that of another.
     private void fill(long nowNanos) {
+        if (tokens < TOKENS && nowNanos - filledNanos < 0) {
+            return;
+        }
         var last = pause;
         long nanos = Math.min(nowNanos - filledNanos, last == null ? Long.MAX_VALUE : nowNanos - last.endNanos);
         double seconds = Math.max(0, nanos) / 1e9;
@@ -116,7 +114,7 @@ public final class ExportBudget {
     /// Else the same backlog could always take the endpoint's last room.
     public boolean holdsBack(boolean repeat, boolean search, long nowNanos) {
         int ahead = search ? 0 : (repeat ? 0 : 1) + (pauses == 0 ? 1 : 0);
-        return isPaused(nowNanos - ahead * HEAD_START_NANOS);
+        return isPaused(nowNanos - ahead * ExportTimes.HEAD_START);
     }
 
     /// For a time in the past: whether it has been paused since.
@@ -145,7 +143,7 @@ public final class ExportBudget {
     private boolean followsRepeatOfAnother(Object device, long nowNanos) {
         return lastRepeat != null
                 && !lastRepeat.device.equals(device)
-                && nowNanos - lastRepeat.nanos < ExportHistory.TRANSIENT_NANOS;
+                && nowNanos - lastRepeat.nanos < ExportTimes.WORKING;
     }
 
     private void onLimitShown(long nowNanos) {
@@ -154,7 +152,7 @@ public final class ExportBudget {
     }
 
     public boolean isLimited(long nowNanos) {
-        return hasShownLimitSince(nowNanos - LIMITED_NANOS);
+        return hasShownLimitSince(nowNanos - ExportTimes.MEMORY);
     }
 
     public boolean hasShownLimitSince(long nanos) {
@@ -164,7 +162,7 @@ public final class ExportBudget {
 
     /// Notes that a Device has got no token. Returns for how long that has gone on without a push-back.
     public synchronized long onShortage(long nowNanos) {
-        boolean goesOn = shortage != null && nowNanos - shortage.lastNanos <= GAP_NANOS;
+        boolean goesOn = shortage != null && nowNanos - shortage.lastNanos <= ExportTimes.GAP;
         shortage = new Shortage(goesOn ? Objects.requireNonNull(shortage).firstNanos : nowNanos, nowNanos);
         return nowNanos - shortage.firstNanos;
     }

@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.director;
 
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +17,6 @@ public final class ExportHistory {
 
     /// Loki repeats the resource in each record, adds attributes of its own, and answers 503 above 4 MiB.
     private static final int EXPANDED_BYTES_MAX = 13 << 18;
-
-    private static final long LIMIT_KEPT_NANOS = Duration.ofMinutes(1).toNanos();
-
-    /// For so long an acceptance explains the refusals that follow it.
-    public static final long TRANSIENT_NANOS = Duration.ofSeconds(15).toNanos();
 
     public final ExportBackoff backoff = new ExportBackoff();
     public final ExportBudget budget = new ExportBudget();
@@ -56,14 +50,18 @@ public final class ExportHistory {
         return last != null && last - nanos >= 0;
     }
 
+    public boolean isWorking(long nowNanos) {
+        return hasAcceptedSince(nowNanos - ExportTimes.WORKING);
+    }
+
     /// Notes that it has refused Devices whose last requests were accepted.
     public synchronized void onSharedRefusal(long sentNanos) {
         failing = !hasAcceptedSince(sentNanos + 1);
     }
 
-    /// Whether it has accepted a request within `time`, and no outage has shown since.
-    public boolean isAccepting(Duration time, long nowNanos) {
-        return acceptedNanos != null && !failing && nowNanos - answeredNanos <= time.toNanos();
+    /// Whether it has accepted a request within `nanos`, and no outage has shown since.
+    public boolean isAccepting(long nanos, long nowNanos) {
+        return acceptedNanos != null && !failing && nowNanos - answeredNanos <= nanos;
     }
 
     /// By its last acceptance; true before the first.
@@ -76,10 +74,11 @@ public final class ExportHistory {
         repeatAcceptedNanos.put(refusal, nowNanos);
     }
 
-    /// Whether that has happened lately, as under overload, so that `refusal` says little about its messages.
+    /// Whether that has happened lately, as under overload, so that `refusal` says little about its messages. At a
+    /// limit it holds twice as long, because a search begins only after the repeats.
     public boolean isTransient(ExchangeOutcome refusal, long nowNanos) {
         var last = repeatAcceptedNanos.get(refusal);
-        return last != null && nowNanos - last < TRANSIENT_NANOS * (budget.isLimited(nowNanos) ? 2 : 1);
+        return last != null && nowNanos - last < ExportTimes.WORKING * (budget.isLimited(nowNanos) ? 2 : 1);
     }
 
     /// Returns whether further requests will be smaller than this one.
@@ -105,6 +104,6 @@ public final class ExportHistory {
 
     /// The size of a request before compression.
     public int bytesMax(long nowNanos) {
-        return nowNanos - limitNanos < LIMIT_KEPT_NANOS ? limitBytes : BYTES_MAX;
+        return nowNanos - limitNanos < ExportTimes.MEMORY ? limitBytes : BYTES_MAX;
     }
 }

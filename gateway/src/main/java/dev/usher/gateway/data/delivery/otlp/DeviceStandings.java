@@ -1,7 +1,8 @@
 package dev.usher.gateway.data.delivery.otlp;
 
 import dev.usher.gateway.core.net.IpAddress;
-import java.time.Duration;
+import dev.usher.gateway.data.delivery.otlp.RefusalPolicy.Standing;
+import dev.usher.gateway.data.director.ExportTimes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -10,21 +11,18 @@ final class DeviceStandings {
     /// Further new Devices get no check, as their addresses may be forged.
     static final int DEVICES_MAX = 65_536;
 
-    /// A Device whose messages stay refused is likely to send more of them.
-    private static final long APART_NANOS = Duration.ofMinutes(1).toNanos();
-
-    private final Map<IpAddress, DeviceStanding> standings = new ConcurrentHashMap<>();
+    private final Map<IpAddress, Standing> standings = new ConcurrentHashMap<>();
     private final Map<IpAddress, Long> asideNanos = new ConcurrentHashMap<>();
 
-    DeviceStanding of(IpAddress device) {
+    Standing of(IpAddress device) {
         var standing = standings.get(device);
         if (standing != null) {
             return standing;
         }
-        return standings.size() >= DEVICES_MAX ? DeviceStanding.CHECKED : DeviceStanding.NEW;
+        return standings.size() >= DEVICES_MAX ? Standing.CHECKED : Standing.NEW;
     }
 
-    void put(IpAddress device, DeviceStanding standing) {
+    void put(IpAddress device, Standing standing) {
         if (standings.size() >= 2 * DEVICES_MAX) {
             standings.clear();
         }
@@ -40,6 +38,6 @@ final class DeviceStandings {
 
     boolean wasLatelySetAside(IpAddress device, long nowNanos) {
         var nanos = asideNanos.get(device);
-        return nanos != null && nowNanos - nanos < APART_NANOS;
+        return nanos != null && nowNanos - nanos < ExportTimes.MEMORY;
     }
 }

@@ -33,17 +33,11 @@ final class ExportPart {
         }
     }
 
-    record Device(BacklogDevices backlog, IpAddress address) {
-        Object key() {
-            return backlog.keyOf(address);
-        }
-    }
-
-    List<Device> devices(Predicate<Item> which) {
+    List<RefusalPolicy.Device> devices(Predicate<Item> which) {
         return items().stream()
                 .filter(which)
                 .flatMap(item -> IntStream.range(0, item.batch.messages)
-                        .mapToObj(index -> new Device(item.share.devices, item.device(index))))
+                        .mapToObj(index -> new RefusalPolicy.Device(item.share.devices.policy, item.device(index))))
                 .distinct()
                 .toList();
     }

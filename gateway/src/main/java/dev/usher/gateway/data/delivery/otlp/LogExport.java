@@ -45,7 +45,7 @@ final class LogExport {
     private int sequences;
 
     /// The batches of a Device that wants an extra request.
-    private record Apart(ExportPart part, BacklogDevices devices, IpAddress device, Purpose purpose, int devicesMax) {}
+    private record Apart(ExportPart part, RefusalPolicy policy, IpAddress device, Purpose purpose, int devicesMax) {}
 
     LogExport(EndpointHealth endpoint, ExportCallbacks callbacks, ExportGroup group) {
         this.endpoint = endpoint;
@@ -111,7 +111,7 @@ final class LogExport {
         }
         var isCheck = alone.stream()
                 .collect(Collectors.partitioningBy(
-                        each -> each.purpose == Purpose.CHECK && !each.devices.repeats(each.device)));
+                        each -> each.purpose == Purpose.CHECK && !each.policy.repeats(each.device)));
         var searches = extraRequests(isCheck.getOrDefault(false, List.of()), shared);
         var checks = extraRequests(isCheck.getOrDefault(true, List.of()), shared);
         var full = new SharedRequests(shared, callbacks, target(false), false);
@@ -133,14 +133,14 @@ final class LogExport {
         });
     }
 
-    /// Returns a part for each Device that goes alone now, and adds those that need not to `shared`.
+    /// Returns a part for each Device that wants an extra request now, and adds those that need not to `shared`.
     private List<Apart> divide(ShareProgress share, ExportPart all, ExportPart shared) {
-        var devices = share.devices;
+        var policy = share.devices.policy;
         long nowNanos = callbacks.nowNanos();
         // Each is asked once, as another event loop may change the answer.
         var known = new HashMap<IpAddress, Optional<Purpose>>();
         Function<IpAddress, Optional<Purpose>> ask =
-                device -> Optional.ofNullable(devices.purposeOf(device, endpoint.exports, nowNanos));
+                device -> Optional.ofNullable(policy.purposeOf(device, endpoint.exports, nowNanos));
         Predicate<IpAddress> apart =
                 device -> known.computeIfAbsent(device, ask).isPresent();
         var alone = new LinkedHashMap<IpAddress, ExportPart>();
@@ -153,14 +153,10 @@ final class LogExport {
         share.hasDevicesApart = !alone.isEmpty() && known.size() > 1;
         var due = new ArrayList<Apart>();
         alone.forEach((device, part) -> {
-            if (!devices.isHeldBack(device, endpoint, nowNanos)) {
+            if (!policy.isHeldBack(device, endpoint.exports, nowNanos)) {
                 var purpose = known.computeIfAbsent(device, ask).orElseThrow();
                 due.add(new Apart(
-                        part,
-                        devices,
-                        device,
-                        purpose,
-                        devices.devicesMax(device, purpose, endpoint.exports, nowNanos)));
+                        part, policy, device, purpose, policy.devicesMax(device, purpose, endpoint.exports, nowNanos)));
             }
         });
         return due;
@@ -184,7 +180,7 @@ final class LogExport {
                 continue;
             }
             for (var each : together) {
-                if (!each.devices.waits(each.device, each.purpose, endpoint.exports, nowNanos)) {
+                if (!each.policy.waitsForToken(each.device, each.purpose, endpoint.exports, nowNanos)) {
                     full.addAll(each.part);
                 }
             }
@@ -196,7 +192,7 @@ final class LogExport {
         var first = together.getFirst();
         boolean outage = endpoint.exports.backoff.outageNanos(callbacks.nowNanos()) > 0;
         if (together.size() == 1) {
-            boolean suspect = first.devices.isRetry() || first.devices.isSuspect(first.device) && !outage;
+            boolean suspect = first.policy.kind.isRetry() || first.policy.isSearched(first.device) && !outage;
             return new DeviceRequests(first.part, callbacks, target(suspect));
         }
         var part = new ExportPart();

@@ -126,11 +126,14 @@ public interface LogExporter {
             };
         }
 
-        /// The Director's time to wait, up to `longest`; `usualNanos` if it names none.
-        long waitNanos(long usualNanos, Duration longest) {
+        /// The Director's time to wait, up to `longestNanos`; `usualNanos` if it names none.
+        long waitNanos(long usualNanos, long longestNanos) {
             return waitMillis < 0
                     ? usualNanos
-                    : Duration.ofMillis(Math.clamp(waitMillis, 100, longest.toMillis()))
+                    : Duration.ofMillis(Math.clamp(
+                                    waitMillis,
+                                    100,
+                                    Duration.ofNanos(longestNanos).toMillis()))
                             .toNanos();
         }
 

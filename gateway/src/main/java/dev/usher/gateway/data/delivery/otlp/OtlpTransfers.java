@@ -85,15 +85,17 @@ public final class OtlpTransfers implements Transfers {
     private boolean isHeldBackAt(EndpointHealth endpoint) {
         long nowNanos = callbacks.nowNanos();
         boolean repeat = queue.waitingBytes() > 0 && queue.next().wasTried();
-        return endpoint.exports.budget.holdsBack(repeat, device != null && devices.isSuspect(device), nowNanos)
-                || device != null && devices.isHeldBack(device, endpoint, nowNanos);
+        return endpoint.exports.budget.holdsBack(repeat, device != null && devices.policy.isSearched(device), nowNanos)
+                || device != null && devices.policy.isHeldBack(device, endpoint.exports, nowNanos);
     }
 
     @Override
     public boolean prepare(EndpointHealth target, boolean settled, long nowNanos) {
         pausedAt = isHeldBackAt(target) ? target : null;
-        if (device != null && devices.isHeldBack(device, target, nowNanos) && !awaitsTry(target, nowNanos)) {
-            devices.onDelayed(nowNanos);
+        if (device != null
+                && devices.policy.isHeldBack(device, target.exports, nowNanos)
+                && !awaitsTry(target, nowNanos)) {
+            devices.policy.onDelayed(nowNanos);
         }
         return pausedAt == null && nowNanos - notBeforeNanos >= 0;
     }
@@ -116,7 +118,7 @@ public final class OtlpTransfers implements Transfers {
 
     @Override
     public long refusedNanos() {
-        return devices.refusedNanos(callbacks.nowNanos());
+        return devices.policy.delayedNanos(callbacks.nowNanos());
     }
 
     @Override
@@ -131,18 +133,14 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean admitsNext(long nowNanos) {
         var current = Objects.requireNonNull(share);
-        var search = device == null || devices.repeats(device) ? null : devices.search(device);
-        if (search != null
-                && !search.needsProbes()
-                && !devices.isLastTry()
-                && messages > search.nextMessages(current.endpoint().exports, nowNanos)) {
+        if (device == null) {
+            return true;
+        }
+        if (devices.policy.hasEnough(device, messages, current.endpoint().exports, nowNanos)) {
             current.progress.isCutShort = true;
             return false;
         }
-        return messages < 2
-                || devices.replayed == null
-                || queue.next().stamp - firstStamp <= DeviceRequests.SPAN_NANOS_MAX
-                || search != null && search.setsRequestsAside();
+        return messages < 2 || devices.policy.maySpan(device, queue.next().stamp - firstStamp);
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.verdict.Trouble;
 import dev.usher.gateway.data.count.TrafficCounter;
-import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.director.ExportHistory;
@@ -96,7 +95,10 @@ abstract class RequestSequence {
 
     /// Neither action runs if the request does not reach the Director, or the gateway ends it.
     final void send(
-            ExportPart part, LogRequestBody body, Runnable onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
+            ExportPart part,
+            LogRequestBody body,
+            Consumer<Sent> onAccepted,
+            BiConsumer<Sent, LogExporter.Answer> onRefused) {
         if (timedOut) {
             return;
         }
@@ -117,7 +119,7 @@ abstract class RequestSequence {
     }
 
     private void onAnswer(
-            LogExporter.Answer answer, Runnable onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
+            LogExporter.Answer answer, Consumer<Sent> onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
         var sent = takeInFlight();
         if (extra) {
             history.budget.onExtraAnswered(answer.pushesBack(), callbacks.nowNanos());
@@ -131,8 +133,7 @@ abstract class RequestSequence {
                     answer.mayHideRejections(),
                     callbacks.nowNanos());
             confirm(sent, answer);
-            merged = null;
-            onAccepted.run();
+            onAccepted.accept(sent);
             return;
         }
         for (var item : sent.request.wasSent() ? sent.part.items() : List.<ExportPart.Item>of()) {
@@ -146,11 +147,10 @@ abstract class RequestSequence {
             return;
         }
         var any = shares.iterator().next();
-        if (!any.devices.isRetry() && (merged == null || merged.reports(this))) {
+        if (!any.devices.policy.kind.isRetry() && (merged == null || merged.reports(this))) {
             boolean blamed = target.suspect()
-                    && !(answer.pushesBack() && history.budget.isLimited(callbacks.nowNanos()))
                     && sent.onlyDevice != null
-                    && any.devices.standing(sent.onlyDevice).state() == DeviceStanding.State.SUSPECT;
+                    && any.devices.policy.blames(sent.onlyDevice, answer, history, callbacks.nowNanos());
             any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
@@ -179,8 +179,11 @@ abstract class RequestSequence {
         }
     }
 
-    final DirectorSelector directors() {
-        return target.directors();
+    /// Those of all Directors in rotation.
+    final List<ExportHistory> histories() {
+        return target.directors().selectable().stream()
+                .map(each -> each.exports)
+                .toList();
     }
 
     /// Makes the backlogs leave the Director.
@@ -192,15 +195,11 @@ abstract class RequestSequence {
     final void onLeaving(ShareProgress share) {
         var sent = Objects.requireNonNull(inFlight);
         if (stalledNanos() >= Transfer.STALL_NANOS_MAX) {
-            // A message can be the cause, so the replay does not send the same request.
             var devices = sent.part.devices(item -> item.share().equals(share));
-            var refusal = new DeviceStanding.Refusal(
-                    history,
-                    LogExporter.Answer.TIMEOUT,
-                    Math.max(devices.size(), shares.size()),
-                    sent.part.messages(),
-                    callbacks.nowNanos());
-            devices.forEach(device -> share.devices.onRefused(device.address(), refusal));
+            int count = Math.max(devices.size(), shares.size());
+            int messages = sent.part.messages();
+            devices.forEach(device ->
+                    device.policy().onUnanswered(device.address(), history, count, messages, callbacks.nowNanos()));
         }
         shares.remove(share);
         if (shares.isEmpty()) {

@@ -1,9 +1,6 @@
 package dev.usher.gateway.data.delivery.otlp;
 
-import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.data.director.ExportBackoff;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// Sends the batches of several Devices together. That is a full batch, or a part of one that was refused.
 /// *Confined to one event loop.*
 final class SharedRequests extends RequestSequence {
-
-    /// The Director's time to wait may be meant for only one of the Devices.
-    private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     private final ArrayDeque<ExportPart> parts = new ArrayDeque<>(2);
     private @Nullable ExportPart current;
@@ -33,28 +27,17 @@ final class SharedRequests extends RequestSequence {
             var body = fit(part, parts::addFirst);
             var repeated = part.devices(item -> extra || item.batch().wasTried());
             if (extra) {
-                history.backoff.onTry(repeated.getFirst().key());
+                RefusalPolicy.onPartSent(repeated.getFirst(), history);
             }
-            var whole = merged;
-            send(part, body, () -> onAccepted(repeated, part.messages(), whole), this::onRefused);
+            send(part, body, sent -> onAccepted(sent, repeated), this::onRefused);
         }
     }
 
-    private void onAccepted(List<ExportPart.Device> repeated, int messages, @Nullable MergedRequest sent) {
-        long nowNanos = callbacks.nowNanos();
-        for (var device : repeated) {
-            if (!extra) {
-                device.backlog()
-                        .standing(device.address())
-                        .onRepeatAccepted(
-                                device.key(),
-                                repeated.size() * (sent == null ? 1 : sent.eventLoops()),
-                                messages,
-                                nowNanos);
-            }
-            directors().selectable().forEach(each -> each.exports.backoff.forget(device.key()));
-            device.backlog().onAcceptedWithOthers(device.address());
+    private void onAccepted(Sent sent, List<RefusalPolicy.Device> repeated) {
+        if (!repeated.isEmpty()) {
+            RefusalPolicy.onAccepted(describe(sent), repeated, histories(), callbacks.nowNanos());
         }
+        merged = null;
         begin();
     }
 
@@ -67,66 +50,26 @@ final class SharedRequests extends RequestSequence {
     }
 
     private void onRefused(Sent sent, LogExporter.Answer answer) {
-        long nowNanos = callbacks.nowNanos();
-        int bytes = merged == null ? sent.bytes() : merged.bytes();
-        if (answer.outcome() == ExchangeOutcome.TOO_LARGE
-                && history.onTooLarge(bytes, nowNanos)
-                && sent.part().messages() > 1) {
+        boolean counts = merged == null || merged.reports(this);
+        var action = RefusalPolicy.onRefused(
+                describe(sent), sent.part().devices(_ -> true), answer, counts, callbacks.nowNanos());
+        if (action == RefusalPolicy.Action.SEND_SMALLER) {
             merged = null;
             parts.addFirst(sent.part());
             begin();
-            return;
-        }
-        var devices = sent.part().devices(_ -> true);
-        var refusal = new DeviceStanding.Refusal(
-                history,
-                answer,
-                devices.size() * (merged == null ? 1 : merged.eventLoops()),
-                sent.part().messages(),
-                nowNanos);
-        long waitNanos = answer.waitNanos(
-                answer.blamesDirector() ? ExportBackoff.FIRST_NANOS : 0,
-                sent.onlyDevice() == null ? WAIT_MAX : DeviceRequests.WAIT_MAX);
-        boolean repeats = false;
-        for (var device : devices) {
-            var before = device.backlog().standing(device.address());
-            if (before.state() == DeviceStanding.State.CLEAR) {
-                history.backoff.forget(device.key());
-            }
-            if (device.backlog().onRefused(device.address(), refusal)) {
-                repeats = true;
-            } else {
-                if (before.state() == DeviceStanding.State.REPEATING
-                        && answer.throttles()
-                        && history.budget.isLimited(nowNanos)) {
-                    history.onThrottledForGood(bytes, nowNanos);
-                }
-                device.backlog().onRefusedWithOthers(device.address(), endpoint, sent.nanos());
-                long nanos = before.state() == DeviceStanding.State.REPEATING && sent.onlyDevice() == null
-                        ? Math.min(
-                                waitNanos,
-                                Math.max(
-                                        ExportBackoff.FIRST_NANOS,
-                                        WAIT_MAX.toNanos() - (nowNanos - before.sinceNanos())))
-                        : waitNanos;
-                history.backoff.delay(device.key(), nanos, nowNanos);
-            }
-        }
-        if (repeats) {
-            boolean hasRoom = answer.waitMillis() < 0 && history.hasAcceptedSince(sent.nanos());
-            history.budget.pause(
-                    hasRoom ? 0 : Math.min(waitNanos, WAIT_MAX.toNanos()), answer.waitMillis() >= 0, nowNanos);
-        }
-        if (merged == null || merged.reports(this)) {
-            if (!extra) {
-                history.onSharedRefusal(sent.nanos());
-            }
-            if (!repeats) {
-                history.backoff.onRefused(answer.code(), nowNanos);
-            }
-        }
-        if (answer.blamesDirector() && !repeats) {
+        } else if (action == RefusalPolicy.Action.LEAVE_DIRECTOR) {
             fail(answer.code());
         }
+    }
+
+    private RefusalPolicy.SharedRequest describe(Sent sent) {
+        return new RefusalPolicy.SharedRequest(
+                history,
+                extra,
+                merged == null ? 1 : merged.eventLoops(),
+                merged == null ? sent.bytes() : merged.bytes(),
+                sent.part().messages(),
+                sent.onlyDevice() != null,
+                sent.nanos());
     }
 }

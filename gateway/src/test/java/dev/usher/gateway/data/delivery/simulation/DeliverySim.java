@@ -84,8 +84,8 @@ class DeliverySim {
             delivery.spool.SpoolBatch.sentBefore,      0, duplicates are not counted
             delivery.queue.MessageQueue.onRefused,     0, duplicates are not counted
             delivery.otlp.BacklogDevices.trySetAside,  0, delayed by
-            delivery.otlp.DeviceRequests.probe,        0, too many requests in an outage
-            delivery.otlp.RefusalSearch.acceptsSince,  1, set aside in an outage
+            director.ExportBackoff.delay,              0, too many requests in an outage
+            delivery.otlp.RefusalSearch.hasEvidence,   1, set aside in an outage
             delivery.otlp.LogExporter$Answer.throttles, 0, set aside although only throttled
             delivery.replay.SyslogReplay.canAbort,     1, given up without a reason
             delivery.otlp.RefusalSearch.hasLasted,     1, overtaken

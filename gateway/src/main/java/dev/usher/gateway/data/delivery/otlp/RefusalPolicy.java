@@ -1,0 +1,816 @@
+package dev.usher.gateway.data.delivery.otlp;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.delivery.otlp.LogExporter.Answer;
+import dev.usher.gateway.data.director.ExportBudget.Purpose;
+import dev.usher.gateway.data.director.ExportHistory;
+import dev.usher.gateway.data.director.ExportTimes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Says how the Devices of one backlog are sent by OTLP, and what follows each answer. It sends nothing itself.
+///
+/// The goals, in their order: deliver what a plain shipper would, delete nothing while the spool has room, confirm no
+/// more than the answers can tell, and let one Device delay the others little.
+///
+/// ## Words
+///
+/// - A **push-back** is 429, 502, 503 or 504. It **throttles** if it is 429 or has `Retry-After`.
+/// - A Director is **working** for 15 s after an acceptance. It is **limited** for a minute after it has accepted what
+///   it had pushed back, if that concerned several Devices.
+/// - It is in an **outage** from its third refusal in a row, not counting repeats, until it accepts. Refused Devices
+///   then have one try in each pause, and the pauses double from 1 s to 30 s.
+/// - The **full batch** has all Devices that need no request apart. Any other request is **extra**, and needs one of
+///   the 64 tokens of the Director's `ExportBudget`.
+/// - A **check** sends a Device alone, because a 204 may tell of only one Device of a request, as Loki's does.
+///
+/// ## The states of a Device
+///
+/// ```text
+///           push-back               still pushed back              refused alone, while
+///                                   after 2, 10 or 15 s            others are accepted
+///   Clear ────────────▶ Repeating ───────────────────▶ Divided ──────────────────────▶ Suspect
+///     │                     ▲                           │   ▲
+///     │                     └── overload, every 30 s ───┘   │         An acceptance of all its messages
+///     └─────────────────── any other refusal ───────────────┘         makes a Device Clear again.
+/// ```
+///
+/// ## The messages of a Device that is refused alone
+///
+/// Live messages go to the spool if there is one, and their replay runs a [RefusalSearch]. That halves the request from
+/// the front. A single message is set aside when the Director has refused it, has accepted something else, and refuses
+/// it three more times. Without a spool it is dropped, after six. If nothing else is accepted, a later message goes as
+/// a probe after 3 s. A throttled Device probes after 12 s, and only its own accepted messages count.
+///
+/// The durations are in [ExportTimes]. *Confined to one event loop.*
+final class RefusalPolicy {
+    /// A refused request is divided into about so many.
+    private static final int PARTS = 8;
+
+    private static final int STRIKES_MAX = 3;
+
+    /// The budget has room for a check of each of so many Devices.
+    private static final int FEW_DEVICES = 32;
+
+    private static final int REFUSED_DEVICES_MAX = 8192;
+
+    final MessageKind kind;
+
+    private final Backlog backlog;
+    private final DeviceStandings ofListener;
+
+    /// Another backlog of the same address may be accepted meanwhile, which says nothing of these messages.
+    private final SequencedMap<IpAddress, Standing> ofBacklog = new LinkedHashMap<>();
+
+    private final SequencedMap<IpAddress, RefusalSearch> searches = new LinkedHashMap<>();
+    private final SequencedMap<IpAddress, SharedRequest> sharedRefusals = new LinkedHashMap<>();
+    private @Nullable Long firstDelayNanos;
+    private long lastDelayNanos;
+
+    /// What the policy needs to know of its backlog.
+    interface Backlog {
+        /// Whether live messages that come back go to a spool.
+        boolean canSpool();
+
+        /// Whether its memory is nearly full, or its listener ends.
+        boolean isUrgent();
+
+        /// Whether it is a retry whose messages have to give way to others if they are refused.
+        boolean isLastTry();
+
+        /// The Devices that have passed a check in its replay; null for live messages, or if they are too many.
+        @Nullable
+        Set<IpAddress> checkedInReplay();
+    }
+
+    /// What the sender of a refused request does next.
+    enum Action {
+        /// Give the messages back to their backlog, which sends them again at once.
+        CONTINUE,
+        /// The same, when the policy no longer holds them back.
+        WAIT,
+        /// The same, at another Director if there is one.
+        LEAVE_DIRECTOR,
+        /// Send the messages again at once, in smaller requests.
+        SEND_SMALLER,
+        /// Send the later message that [Attempt#nextProbe] names.
+        PROBE,
+        /// Send the last message that the Device has in this export.
+        PROBE_WITH_LAST,
+        /// Send a copy of its newest message on disk.
+        PROBE_WITH_NEWEST,
+        /// Send the last message of the refused request, to see whether all of them are refused.
+        CHECK_LAST,
+        /// Set the request aside, or drop it if there is no room for that.
+        SET_ASIDE
+    }
+
+    sealed interface State {}
+
+    /// It goes in the full batch, unless it is due for a check.
+    record Clear() implements State {}
+
+    /// It goes like a clear Device, after a wait of a second or of `Retry-After`. Nothing is searched or set aside.
+    record Repeating(long sinceNanos) implements State {}
+
+    /// It goes in ever smaller extra requests, and in the end alone.
+    ///
+    /// @param nextRepeatNanos from then on, an overload makes it repeat in the full batch again
+    record Divided(long nextRepeatNanos) implements State {}
+
+    /// It only goes alone, and the status names it.
+    record Suspect() implements State {}
+
+    /// @param working whether the Director was working at that time
+    /// @param inOutage whether it was in an outage
+    record Refusal(
+            ExportHistory director,
+            Answer answer,
+            int devices,
+            int messages,
+            boolean working,
+            boolean inOutage,
+            long nanos) {
+        Refusal(ExportHistory director, Answer answer, int devices, int messages, long nanos) {
+            this(director, answer, devices, messages, director.isWorking(nanos), director.backoff.isOutage(), nanos);
+        }
+
+        boolean isAtLimit() {
+            return working && director.budget.isLimited(nanos);
+        }
+
+        boolean suggestsOverload() {
+            return isAtLimit() || working && answer.isUnavailable();
+        }
+    }
+
+    /// What the answers have shown of one Device. *Immutable.*
+    ///
+    /// @param checked whether it has passed a check
+    /// @param devicesMax the most Devices in its next request, while it is divided
+    record Standing(
+            State state,
+            boolean checked,
+            int devicesMax,
+            int strikes,
+            @Nullable Refusal last) {
+        static final Standing NEW = new Standing(new Clear(), false, Integer.MAX_VALUE, 0, null);
+        static final Standing CHECKED = new Standing(new Clear(), true, Integer.MAX_VALUE, 0, null);
+
+        Standing after(Refusal refusal) {
+            int newStrikes = Math.min(STRIKES_MAX, strikes + strikesOf(refusal));
+            var next = newStrikes == STRIKES_MAX ? new Suspect() : stateAfter(refusal);
+            return next instanceof Repeating
+                    ? new Standing(next, checked && !repeatMayHide(refusal), devicesMax, newStrikes, refusal)
+                    : new Standing(
+                            next, false, Math.clamp(refusal.devices / PARTS, 1, devicesMax), newStrikes, refusal);
+        }
+
+        private State stateAfter(Refusal refusal) {
+            long now = refusal.nanos;
+            boolean pushBack = refusal.answer.pushesBack();
+            return switch (state) {
+                case Clear _ -> pushBack && isWorthRepeating(refusal) ? new Repeating(now) : new Divided(now);
+                case Repeating(long since) -> {
+                    if (pushBack && now - since < repeatNanos(refusal)) {
+                        yield state;
+                    }
+                    // So few repeats do not rule out a limit, which may still show.
+                    boolean brief = refusal.answer.throttles() && now - since < ExportTimes.REPEAT_UNAVAILABLE;
+                    yield new Divided(brief ? now : now + ExportTimes.WAIT_MAX);
+                }
+                case Divided _ -> pushBack && refusal.suggestsOverload() && mayRepeat(now) ? new Repeating(now) : state;
+                case Suspect _ -> state;
+            };
+        }
+
+        private static boolean isWorthRepeating(Refusal refusal) {
+            return refusal.suggestsOverload() || refusal.devices > 1 && (refusal.working || !refusal.inOutage);
+        }
+
+        /// 15 s at a limited Director, 10 s if a working one answers 502, 503 or 504, and else 2 s.
+        private static long repeatNanos(Refusal refusal) {
+            if (refusal.isAtLimit()) {
+                return ExportTimes.WORKING;
+            }
+            return refusal.suggestsOverload() ? ExportTimes.REPEAT_UNAVAILABLE : ExportTimes.REPEAT;
+        }
+
+        private boolean mayRepeat(long nowNanos) {
+            return state instanceof Divided divided && nowNanos - divided.nextRepeatNanos >= 0;
+        }
+
+        /// The answer to a repeat may tell of another Device than the throttled one, so a few Devices are checked
+        /// again.
+        private static boolean repeatMayHide(Refusal refusal) {
+            return refusal.answer.throttles()
+                    && refusal.devices <= FEW_DEVICES
+                    && !refusal.director.budget.isLimited(refusal.nanos);
+        }
+
+        /// A Device gets strikes if it is refused alone, and the Director has accepted something since its last
+        /// refusal.
+        private int strikesOf(Refusal refusal) {
+            if (refusal.devices > 1 || last == null || !refusal.director.hasAcceptedSince(last.nanos)) {
+                return 0;
+            }
+            if (!refusal.answer.pushesBack()) {
+                return STRIKES_MAX;
+            }
+            return state instanceof Repeating || refusal.director.budget.hasShownLimitSince(last.nanos) ? 0 : 1;
+        }
+
+        /// Whether it is the first push-back since the Director has come back. Earlier refusals then no longer count.
+        boolean startsAfresh(Refusal refusal) {
+            return mayRepeat(refusal.nanos)
+                    && last != null
+                    && last.director.equals(refusal.director)
+                    && !last.working
+                    && refusal.working
+                    && refusal.answer.pushesBack();
+        }
+
+        /// A wait that the Director has not asked for ends when it comes back or shows a limit.
+        boolean waitHasEnded() {
+            return state instanceof Divided
+                    && last != null
+                    && last.answer.pushesBack()
+                    && last.answer.waitMillis() < 0
+                    && (last.director.budget.hasShownLimitSince(last.nanos + 1)
+                            || !last.working && last.director.isWorking(last.nanos));
+        }
+
+        /// Whether a limit or an outage can explain its last refusal.
+        boolean mayBeInnocent() {
+            return !(state instanceof Suspect) && (last == null || last.answer.pushesBack() || last.inOutage);
+        }
+
+        /// Whether an acceptance of so much shows that its last refusal came from a limit, and from no message.
+        boolean showsLimit(int devices, int messages) {
+            return last != null
+                    && last.answer.pushesBack()
+                    && !(state instanceof Suspect)
+                    && (last.working || state instanceof Repeating && !last.inOutage)
+                    && (devices > FEW_DEVICES || devices >= last.devices && messages >= last.messages);
+        }
+
+        Standing with(State other) {
+            return new Standing(other, checked, devicesMax, strikes, last);
+        }
+    }
+
+    /// A Device of one backlog.
+    record Device(RefusalPolicy policy, IpAddress address) {}
+
+    /// Names a Device for a Director's waits, whichever backlog it is in.
+    private record Key(DeviceStandings listener, IpAddress device, boolean retry) {}
+
+    RefusalPolicy(MessageKind kind, Backlog backlog, DeviceStandings ofListener) {
+        this.kind = kind;
+        this.backlog = backlog;
+        this.ofListener = ofListener;
+    }
+
+    /// Why `device` wants an extra request; null if it goes in the full batch.
+    @Nullable
+    Purpose purposeOf(IpAddress device, ExportHistory director, long nowNanos) {
+        var standing = standing(device);
+        var search = searches.get(device);
+        if (kind.isRetry() || standing.state instanceof Suspect) {
+            return Purpose.SUSPECT;
+        }
+        if (standing.state instanceof Divided || standing.state instanceof Clear && search != null) {
+            return search != null && search.isForData() ? Purpose.SEARCH : Purpose.DIVISION;
+        }
+        // A Device whose message was set aside in the last minute is likely to send more of them.
+        return needsCheck(device, standing, director, nowNanos) || ofListener.wasLatelySetAside(device, nowNanos)
+                ? Purpose.CHECK
+                : null;
+    }
+
+    /// Only a Director that answers 204, or has accepted nothing yet, gets checks. Each replay checks again, since old
+    /// messages may be refused, unless a push-back has caused that replay.
+    private boolean needsCheck(IpAddress device, Standing standing, ExportHistory director, long nowNanos) {
+        var checked = backlog.checkedInReplay();
+        return director.mayHideRejections()
+                && (!standing.checked
+                        || checked != null
+                                && !checked.contains(device)
+                                && !director.budget.isLimited(nowNanos)
+                                && !repeats(device));
+    }
+
+    /// The most Devices in the extra request of `device`. With a spool, there is time for answers that hide nothing.
+    int devicesMax(IpAddress device, Purpose purpose, ExportHistory director, long nowNanos) {
+        var standing = standing(device);
+        boolean alone = purpose != Purpose.DIVISION
+                || !(standing.state instanceof Divided)
+                || searches.containsKey(device)
+                || director.mayHideRejections() && hasSpool() && !director.budget.isLimited(nowNanos);
+        return alone ? 1 : standing.devicesMax;
+    }
+
+    /// Whether a Device that has got no token waits for one. If not, it goes in the full batch.
+    boolean waitsForToken(IpAddress device, Purpose purpose, ExportHistory director, long nowNanos) {
+        if (purpose == Purpose.SUSPECT) {
+            return true;
+        }
+        if (!hasSpool() && backlog.isUrgent()) {
+            return false;
+        }
+        if (!standing(device).mayBeInnocent()) {
+            return true;
+        }
+        long patienceNanos = hasSpool() || purpose != Purpose.CHECK ? ExportTimes.WAIT_MAX : ExportTimes.WAIT;
+        return !director.budget.isLimited(nowNanos) && director.budget.onShortage(nowNanos) < patienceNanos;
+    }
+
+    /// Whether `device` still waits after its refusal. The full batch waits only for the pauses of the budget.
+    boolean isHeldBack(IpAddress device, ExportHistory director, long nowNanos) {
+        if (purposeOf(device, director, nowNanos) == null
+                || backlog.isLastTry()
+                || !kind.isRetry() && standing(device).waitHasEnded()) {
+            return false;
+        }
+        return repeats(device)
+                ? director.backoff.delays(keyOf(device), nowNanos)
+                : director.backoff.holdsBack(keyOf(device), nowNanos);
+    }
+
+    /// Whether a search has enough with so many messages, for its next request and a probe.
+    boolean hasEnough(IpAddress device, int messages, ExportHistory director, long nowNanos) {
+        var search = repeats(device) ? null : searches.get(device);
+        return search != null
+                && !search.needsProbes()
+                && !backlog.isLastTry()
+                && messages > search.nextMessages(director, nowNanos);
+    }
+
+    /// Whether the messages of one request may have arrived `nanos` apart.
+    boolean maySpan(IpAddress device, long nanos) {
+        if (!kind.isOnDisk() || nanos <= ExportTimes.SPAN_MAX) {
+            return true;
+        }
+        var search = repeats(device) ? null : searches.get(device);
+        return search != null && search.setsRequestsAside();
+    }
+
+    /// A full batch, or a part of a refused one.
+    ///
+    /// @param eventLoops how many have brought a part of it, each of which gets the answer
+    /// @param bytes of all parts
+    /// @param messages of this part
+    record SharedRequest(
+            ExportHistory director,
+            boolean extra,
+            int eventLoops,
+            int bytes,
+            int messages,
+            boolean ofOneAddress,
+            long sentNanos) {}
+
+    static void onPartSent(Device first, ExportHistory director) {
+        director.backoff.onTry(first.policy.keyOf(first.address));
+    }
+
+    /// @param repeated its Devices that were refused before
+    /// @param directors all of the service
+    static void onAccepted(SharedRequest request, List<Device> repeated, List<ExportHistory> directors, long nowNanos) {
+        for (var device : repeated) {
+            var policy = device.policy;
+            if (!request.extra) {
+                policy.noteLimit(device.address, repeated.size() * request.eventLoops, request.messages, nowNanos);
+            }
+            policy.clear(device.address, policy.standing(device.address).checked, directors);
+            policy.firstDelayNanos = policy.searches.isEmpty() ? null : policy.firstDelayNanos;
+        }
+    }
+
+    /// @param counts false if another event loop counts the refusal for the Director
+    static Action onRefused(SharedRequest request, List<Device> devices, Answer answer, boolean counts, long nowNanos) {
+        var director = request.director;
+        if (answer.outcome() == ExchangeOutcome.TOO_LARGE
+                && director.onTooLarge(request.bytes, nowNanos)
+                && request.messages > 1) {
+            return Action.SEND_SMALLER;
+        }
+        var refusal = new Refusal(director, answer, devices.size() * request.eventLoops, request.messages, nowNanos);
+        boolean repeats = false;
+        for (var device : devices) {
+            device.policy.onRefusedWithOthers(device.address, request, refusal);
+            repeats |= device.policy.repeats(device.address);
+        }
+        if (counts && !request.extra) {
+            director.onSharedRefusal(request.sentNanos);
+        }
+        if (repeats) {
+            // All Devices pause, unless a request that was in flight beside this one has just made room.
+            boolean asked = answer.waitMillis() >= 0;
+            long usualNanos = director.hasAcceptedSince(request.sentNanos) ? 0 : ExportTimes.WAIT;
+            director.budget.pause(answer.waitNanos(usualNanos, ExportTimes.SHARED_RETRY_AFTER_MAX), asked, nowNanos);
+            return Action.WAIT;
+        }
+        if (counts) {
+            director.backoff.onRefused(answer.code(), nowNanos);
+        }
+        return answer.blamesDirector() ? Action.LEAVE_DIRECTOR : Action.CONTINUE;
+    }
+
+    private void onRefusedWithOthers(IpAddress device, SharedRequest request, Refusal refusal) {
+        var director = refusal.director;
+        var answer = refusal.answer;
+        var before = standing(device).state;
+        if (before instanceof Clear) {
+            director.backoff.forget(keyOf(device));
+        }
+        noteRefusal(device, refusal);
+        if (repeats(device)) {
+            return;
+        }
+        long longestNanos = request.ofOneAddress ? ExportTimes.RETRY_AFTER_MAX : ExportTimes.SHARED_RETRY_AFTER_MAX;
+        long waitNanos = answer.waitNanos(answer.blamesDirector() ? ExportTimes.WAIT : 0, longestNanos);
+        if (before instanceof Repeating(long since) && !request.ofOneAddress) {
+            // The repeats have used a part of the longest wait.
+            waitNanos = Math.min(waitNanos, Math.max(ExportTimes.WAIT, longestNanos - (refusal.nanos - since)));
+        }
+        if (before instanceof Repeating && answer.throttles() && director.budget.isLimited(refusal.nanos)) {
+            director.onThrottledForGood(request.bytes, refusal.nanos);
+        }
+        if (!backlog.canSpool()) {
+            putLimited(sharedRefusals, device, request);
+        }
+        director.backoff.delay(keyOf(device), waitNanos, refusal.nanos);
+    }
+
+    /// A request has gone to the spool without an answer. A message can be the cause, so its Devices are divided.
+    void onUnanswered(IpAddress device, ExportHistory director, int devices, int messages, long nowNanos) {
+        noteRefusal(device, new Refusal(director, Answer.TIMEOUT, devices, messages, nowNanos));
+    }
+
+    /// @param arrivalNanos that of its first message
+    record OwnRequest(int messages, int bytes, long arrivalNanos, long sentNanos) {}
+
+    /// What a Device has beyond its refused request.
+    ///
+    /// @param inExport how many messages are at hand for a probe
+    /// @param cutShort whether the export has left out messages that the search did not need
+    /// @param newestStamp that of its newest message, if that is known and still on disk
+    record Later(
+            int inExport,
+            boolean inBacklog,
+            boolean cutShort,
+            @Nullable Long newestStamp) {}
+
+    /// One request of a Device alone, and the probes that follow its refusal.
+    final class Attempt {
+        private final IpAddress device;
+        private final ExportHistory director;
+        private final long firstStamp;
+        private final Key key;
+        private @Nullable Searching searching;
+
+        /// @param begins whether this refusal has begun the search
+        private record Searching(RefusalSearch search, RefusalSearch.Refusal refusal, boolean begins) {}
+
+        Attempt(IpAddress device, ExportHistory director, long firstStamp) {
+            this.device = device;
+            this.director = director;
+            this.firstStamp = firstStamp;
+            this.key = keyOf(device);
+        }
+
+        /// Returns the most messages in its request. A try in a long outage has only one.
+        int begin(long nowNanos) {
+            int limit = director.backoff.onTry(key) && !director.isWorking(nowNanos) ? 1 : Integer.MAX_VALUE;
+            var search = searches.get(device);
+            if (search != null) {
+                search.onFirstMessage(firstStamp);
+                limit = Math.min(limit, search.nextMessages(director, nowNanos));
+            }
+            return backlog.isLastTry() || backlog.canSpool() ? Integer.MAX_VALUE : limit;
+        }
+
+        /// @param whole whether the search had kept no messages out of the request
+        void onAccepted(int messages, boolean whole, List<ExportHistory> directors, long nowNanos) {
+            onProgress();
+            noteLimit(device, 1, messages, nowNanos);
+            var search = searches.get(device);
+            if (search != null) {
+                search.onAccepted(director, messages, nowNanos);
+            }
+            if (whole) {
+                clear(device, true, directors);
+                Optional.ofNullable(backlog.checkedInReplay()).ifPresent(checked -> checked.add(device));
+            }
+        }
+
+        Action onRefused(OwnRequest request, Answer answer, Later later, long nowNanos) {
+            if (answer.outcome() == ExchangeOutcome.TOO_LARGE && request.messages > 1) {
+                director.onTooLarge(request.bytes, nowNanos);
+            }
+            var refusal = new Refusal(director, answer, 1, request.messages, nowNanos);
+            if (interruptsSearch(refusal)) {
+                return repeat(answer, nowNanos);
+            }
+            noteRefusal(device, refusal);
+            if (repeats(device)) {
+                return repeat(answer, nowNanos);
+            }
+            long sinceNanos = refusedSince(nowNanos);
+            if (goesFirstOnce(refusal)) {
+                director.budget.pause(ExportTimes.WAIT, true, nowNanos);
+                return repeat(answer, nowNanos);
+            }
+            if (backlog.canSpool()) {
+                return backOff(answer, request.messages, nowNanos);
+            }
+            boolean passedOver = answer.isTimeout() && director.hasAcceptedSince(request.sentNanos + 1);
+            boolean hasMore = later.inExport > 0 || later.inBacklog;
+            return search(
+                    new RefusalSearch.Refusal(director, answer, request.messages, hasMore, sinceNanos, passedOver),
+                    request,
+                    later,
+                    nowNanos);
+        }
+
+        /// The push-back of a limit tells a search nothing about a message that gets another answer, such as 403.
+        private boolean interruptsSearch(Refusal refusal) {
+            var search = searches.get(device);
+            return refusal.answer.pushesBack()
+                    && refusal.isAtLimit()
+                    && search != null
+                    && search.isForData()
+                    && !standing(device).mayBeInnocent()
+                    && !backlog.isLastTry();
+        }
+
+        /// At its first strike, the others may only have been quicker. So they pause, at most once in 15 s.
+        private boolean goesFirstOnce(Refusal refusal) {
+            return !kind.isRetry()
+                    && standing(device).strikes == 1
+                    && refusal.answer.pushesBack()
+                    && !refusal.inOutage
+                    && !director.budget.isPaused(refusal.nanos - ExportTimes.WORKING);
+        }
+
+        private long refusedSince(long nowNanos) {
+            var shared = sharedRefusals.remove(device);
+            return shared != null && shared.director.equals(director)
+                    ? shared.sentNanos + 1
+                    : director.backoff.refusedSince(key, nowNanos);
+        }
+
+        private Action search(RefusalSearch.Refusal refusal, OwnRequest request, Later later, long nowNanos) {
+            var answer = refusal.answer();
+            var search = Objects.requireNonNullElseGet(searches.get(device), () -> new RefusalSearch(kind, nowNanos));
+            searching = new Searching(search, refusal, !isSearched(device));
+            putLimited(searches, device, search);
+            search.onFirstMessage(firstStamp);
+            if (kind.isRetry()
+                    && !backlog.isLastTry()
+                    && !answer.throttles()
+                    && director.backoff.refusesAllWith(answer.code())) {
+                // A search is futile here. It goes on at another Director, or with the next retry.
+                director.backoff.delay(key, ExportTimes.RETRY_WAIT, nowNanos);
+                return Action.WAIT;
+            }
+            var step = search.onRefused(refusal, nowNanos);
+            return switch (backlog.isLastTry() ? RefusalSearch.Step.SET_ASIDE : step) {
+                case CONTINUE -> {
+                    director.backoff.forget(key);
+                    yield Action.CONTINUE;
+                }
+                case WAIT -> backOff(answer, request.messages, nowNanos);
+                case PROBE -> probe(answer, later, nowNanos);
+                case CHECK_LAST -> Action.CHECK_LAST;
+                // A drop is final, so it needs evidence from after the message came.
+                case SET_ASIDE ->
+                    kind.isOnDisk() || director.hasAcceptedSince(request.arrivalNanos)
+                            ? Action.SET_ASIDE
+                            : probe(answer, later, nowNanos);
+            };
+        }
+
+        /// Whether the backlog should try another Director after this attempt.
+        boolean leavesDirector() {
+            return searching != null
+                    && searching.begins
+                    && searching.refusal.answer().blamesDirector();
+        }
+
+        private Action repeat(Answer answer, long nowNanos) {
+            director.backoff.delay(key, answer.waitNanos(ExportTimes.WAIT, ExportTimes.RETRY_AFTER_MAX), nowNanos);
+            return Action.WAIT;
+        }
+
+        /// Only this Device waits: for `Retry-After` up to 5 minutes, or else a second. For a throttled message, that
+        /// doubles up to 30 s.
+        private Action backOff(Answer answer, int messages, long nowNanos) {
+            long nanos = ExportTimes.WAIT;
+            if (messages == 1 && answer.throttles()) {
+                nanos = director.backoff.growingDelay(key, nowNanos);
+            } else if (messages > 1 && !answer.blamesDirector()) {
+                nanos = ExportTimes.SHORT_WAIT;
+            }
+            director.backoff.delay(key, answer.waitNanos(nanos, ExportTimes.RETRY_AFTER_MAX), nowNanos);
+            if (!kind.isRetry()) {
+                director.backoff.onRefused(answer.code(), nowNanos);
+            }
+            return Action.WAIT;
+        }
+
+        private Action probe(Answer answer, Later later, long nowNanos) {
+            backOff(answer, 1, nowNanos);
+            return later.inExport > 0 ? Action.PROBE : probeFurther(later, nowNanos);
+        }
+
+        /// The index of the message for [Action#PROBE] among the `later` ones.
+        int nextProbe(int later) {
+            return searching().search.nextProbe(later);
+        }
+
+        Action onProbeRefused(Answer answer, Later later, long nowNanos) {
+            return answer.throttles() ? Action.WAIT : probeFurther(later, nowNanos);
+        }
+
+        /// Once Loki has a much newer message, it refuses the older ones for good. So the last message of this export
+        /// is tried first, and a Director that may be recovering gets no such probe.
+        private Action probeFurther(Later later, long nowNanos) {
+            if (!searching().search.probesWithNewest(director, nowNanos)) {
+                return Action.WAIT;
+            }
+            var newest = later.newestStamp;
+            if (newest != null && newest - firstStamp <= ExportTimes.SPAN_MAX) {
+                return Action.PROBE_WITH_NEWEST;
+            }
+            if (later.inExport > 0) {
+                return Action.PROBE_WITH_LAST;
+            }
+            boolean risky = later.cutShort || searching().refusal.answer().blamesDirector();
+            return newest == null || risky ? Action.WAIT : Action.PROBE_WITH_NEWEST;
+        }
+
+        /// The search is near its end, so no repeat in the full batch interrupts it.
+        void onProbeAccepted(long nowNanos) {
+            director.backoff.forget(key);
+            var standing = standing(device);
+            store(
+                    device,
+                    standing.state instanceof Divided
+                            ? standing.with(new Divided(nowNanos + ExportTimes.WAIT_MAX))
+                            : standing);
+            searching().search.onProbeAccepted(nowNanos);
+        }
+
+        void onLastAccepted() {
+            searching().search.onEndOfRowSeen();
+        }
+
+        Action onLastRefused(Answer answer, long nowNanos) {
+            if (answer.code().equals(cause().code())) {
+                return Action.SET_ASIDE;
+            }
+            searching().search.onEndOfRowSeen();
+            return backOff(answer, 1, nowNanos);
+        }
+
+        /// The answer for which the request is set aside.
+        Answer cause() {
+            return searching().refusal.answer();
+        }
+
+        void onSetAside(long nowNanos) {
+            if (!kind.isRetry()) {
+                store(device, new Standing(new Suspect(), false, 1, STRIKES_MAX, standing(device).last));
+                ofListener.onSetAside(device, nowNanos);
+            }
+            onProgress();
+            searching().search.onSetAside(searching().refusal, nowNanos);
+        }
+
+        /// The spool cannot take the request aside for now.
+        void onNotSetAside(long nowNanos) {
+            backOff(cause(), searching().refusal.messages(), nowNanos);
+        }
+
+        /// A retry expects refusals, and only counts as delayed while none of its messages leave.
+        private void onProgress() {
+            director.backoff.forget(key);
+            firstDelayNanos = kind.isRetry() ? null : firstDelayNanos;
+        }
+
+        private Searching searching() {
+            return Objects.requireNonNull(searching);
+        }
+    }
+
+    /// Moves `device` to its next state.
+    private void noteRefusal(IpAddress device, Refusal refusal) {
+        if (!kind.isRetry()) {
+            var standing = standing(device);
+            if (standing.startsAfresh(refusal)) {
+                standing = standing.with(new Clear());
+                endSearch(device);
+                refusal.director.backoff.forget(keyOf(device));
+            }
+            if (refusal.devices == 1 && refusal.answer.pushesBack() && !(standing.state instanceof Suspect)) {
+                refusal.director.budget.onPushedBackAlone(keyOf(device), refusal.nanos);
+            }
+            store(device, standing.after(refusal));
+        }
+        if (repeats(device)) {
+            endSearch(device);
+        } else {
+            onDelayed(refusal.nanos);
+            Optional.ofNullable(backlog.checkedInReplay()).ifPresent(checked -> checked.remove(device));
+        }
+    }
+
+    private void noteLimit(IpAddress device, int acceptedDevices, int acceptedMessages, long nowNanos) {
+        var standing = standing(device);
+        if (!kind.isRetry() && standing.showsLimit(acceptedDevices, acceptedMessages)) {
+            var last = Objects.requireNonNull(standing.last);
+            last.director.budget.onRepeatAccepted(keyOf(device), last.devices == 1, nowNanos);
+            last.director.onRepeatAccepted(last.answer.outcome(), nowNanos);
+        }
+    }
+
+    /// Its refusals at other Directors are over too, and must not count as evidence in a later outage.
+    private void clear(IpAddress device, boolean checked, List<ExportHistory> directors) {
+        directors.forEach(each -> each.backoff.forget(keyOf(device)));
+        endSearch(device);
+        store(device, checked ? Standing.CHECKED : Standing.NEW);
+    }
+
+    private void endSearch(IpAddress device) {
+        searches.remove(device);
+        sharedRefusals.remove(device);
+    }
+
+    /// Whether the status names `device` for `answer`, and not its Director's limit.
+    boolean blames(IpAddress device, Answer answer, ExportHistory director, long nowNanos) {
+        return standing(device).state instanceof Suspect
+                && !(answer.pushesBack() && director.budget.isLimited(nowNanos));
+    }
+
+    boolean repeats(IpAddress device) {
+        return !kind.isRetry() && standing(device).state instanceof Repeating;
+    }
+
+    /// Whether the messages of `device` were refused in a request of their own.
+    boolean isSearched(IpAddress device) {
+        return kind.isRetry() || searches.containsKey(device);
+    }
+
+    /// Notes a refusal, or a wait after one.
+    void onDelayed(long nowNanos) {
+        firstDelayNanos = delayedNanos(nowNanos) < 0 ? Long.valueOf(nowNanos) : firstDelayNanos;
+        lastDelayNanos = nowNanos;
+    }
+
+    /// For how long refusals have delayed the backlog; negative if they do not. After 10 s, a replay moves the Device
+    /// to a queue of its own.
+    long delayedNanos(long nowNanos) {
+        boolean over = searches.isEmpty() && nowNanos - lastDelayNanos > ExportTimes.GAP;
+        return firstDelayNanos == null || over ? -1 : nowNanos - firstDelayNanos;
+    }
+
+    Standing standing(IpAddress device) {
+        var own = ofBacklog.get(device);
+        return own == null ? ofListener.of(device) : own;
+    }
+
+    /// A replay finds the standing of spooled messages at the listener.
+    private void store(IpAddress device, Standing standing) {
+        if (kind.isRetry()) {
+            return;
+        }
+        ofListener.put(device, standing);
+        if (standing.state instanceof Clear || backlog.canSpool()) {
+            ofBacklog.remove(device);
+        } else {
+            putLimited(ofBacklog, device, standing);
+        }
+    }
+
+    private static <V> void putLimited(SequencedMap<IpAddress, V> map, IpAddress device, V value) {
+        map.put(device, value);
+        if (map.size() > REFUSED_DEVICES_MAX) {
+            map.pollFirstEntry();
+        }
+    }
+
+    private boolean hasSpool() {
+        return kind.isOnDisk() || backlog.canSpool();
+    }
+
+    private Key keyOf(IpAddress device) {
+        return new Key(ofListener, device, kind.isRetry());
+    }
+}
