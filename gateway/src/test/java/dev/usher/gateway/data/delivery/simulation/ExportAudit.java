@@ -44,6 +44,7 @@ final class ExportAudit {
     private final List<OfDevice> devices =
             Stream.generate(OfDevice::new).limit(SimulatedWorld.DEVICES).toList();
     private final Set<Message> rejectedAtRandom = new HashSet<>();
+    private final List<Runnable> unwritten = new ArrayList<>();
     private long lastAcceptedMillis = -1;
     private long lastSpoolShortMillis = -1;
     private long firstFaultMillis = NEVER;
@@ -177,6 +178,7 @@ final class ExportAudit {
     private void checkOrder(Message message) {
         var refusal = refused.get(message);
         if (refusal != null && !hadOtherFaults && !message.read && message.keepsOrder()) {
+            unwritten.forEach(Runnable::run);
             MessageAudit.require(
                     devices.get(message.device).accepted.stream()
                             .allMatch(each -> each.number <= message.number || refusal.spooledEarlier.contains(each)),
@@ -231,12 +233,11 @@ final class ExportAudit {
     private void addUnwritten(List<Refused> refusals, List<Message> export) {
         int received = audit.received();
         if (!refusals.isEmpty() && world.setup.hasSpool()) {
-            world.time.after(
-                    WRITE_MILLIS,
-                    () -> world.stored().stream()
-                            .takeWhile(each -> !export.contains(each))
-                            .filter(each -> each.number < received)
-                            .forEach(each -> refusals.forEach(refusal -> refusal.spooledEarlier.add(each))));
+            unwritten.add(() -> world.stored().stream()
+                    .takeWhile(each -> !export.contains(each))
+                    .filter(each -> each.number < received)
+                    .forEach(each -> refusals.forEach(refusal -> refusal.spooledEarlier.add(each))));
+            world.time.after(WRITE_MILLIS, () -> unwritten.removeFirst().run());
         }
     }
 
@@ -312,6 +313,7 @@ final class ExportAudit {
     private boolean isHiddenInARow(Message message) {
         return world.setup.spread()
                 && !message.invalid
+                && message.mayBeGivenUp
                 && message.sends == 0
                 && audit.messages().stream()
                         .anyMatch(each -> each.invalid

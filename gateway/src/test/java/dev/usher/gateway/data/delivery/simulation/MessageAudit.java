@@ -94,7 +94,7 @@ final class MessageAudit {
         SimulatedStream lastWay;
 
         private int inTransit;
-        private boolean mayBeGivenUp;
+        boolean mayBeGivenUp;
         private @Nullable GuaranteeException mayBeLost;
         private @Nullable GuaranteeException mayBeLate;
 
