@@ -12,7 +12,8 @@ public final class ExportBudget {
     private static final int TOKENS = 64;
     private static final int TOKENS_A_SECOND = 64;
 
-    /// Searches and suspects leave so many tokens to the other Devices.
+    /// Searches and suspects leave so many tokens to the other Devices. At a limit they leave one, as it would take
+    /// long to save up more.
     private static final int RESERVED_TOKENS = 16;
 
     /// At a limit, time alone fills the bucket to this level. Checks get only what acceptances add to that.
@@ -37,7 +38,7 @@ public final class ExportBudget {
         CHECK,
         /// To find the Device that has caused a refusal.
         DIVISION,
-        /// To find a message whose Device is refused alone, with an answer that no limit gives.
+        /// To find the messages of a Device that get an answer which no limit gives.
         SEARCH,
         /// To send, or to search, the messages of a Device that is known to be refused.
         SUSPECT
@@ -56,7 +57,7 @@ public final class ExportBudget {
         int left = switch (purpose) {
             case CHECK -> isLimited(nowNanos) ? LIMITED_TOKENS : 0;
             case DIVISION -> 0;
-            case SEARCH, SUSPECT -> RESERVED_TOKENS;
+            case SEARCH, SUSPECT -> isLimited(nowNanos) ? 1 : RESERVED_TOKENS;
         };
         if (tokens - inFlight - 1 < left) {
             return false;

@@ -95,6 +95,11 @@ public final class ExportHistory {
         }
     }
 
+    /// Notes that it accepts nothing and throttles even a single message.
+    public void onSizeIrrelevant() {
+        limitBytes = BYTES_MAX;
+    }
+
     /// Whether a request may be so large.
     ///
     /// @param resourceBytes the size of the resources, counted once for each record

@@ -43,7 +43,8 @@ public final class ExportTimes {
     /// The same if they throttle or are transient, and before a Device's newest message is a probe.
     public static final long LASTING_LONG = seconds(12);
 
-    /// Refusals, or shortages of tokens, with shorter gaps between them count as lasting.
+    /// Refusals, or shortages of tokens, with shorter gaps between them count as lasting. Without a spool, Devices wait
+    /// for a check through so long a shortage.
     public static final long GAP = seconds(5);
 
     /// For how long a Director's limit, and a message that was set aside, have consequences.

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.delivery.otlp;
 
-import com.nimbusds.oauth2.sdk.id.State;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.Transfer;

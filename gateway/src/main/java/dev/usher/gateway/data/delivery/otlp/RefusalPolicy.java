@@ -22,13 +22,19 @@ import org.jspecify.annotations.Nullable;
 /// ## Words
 ///
 /// - A **push-back** is 429, 502, 503 or 504. It **throttles** if it is 429 or has `Retry-After`.
+///   Those, 500 and a lost connection **blame the Director**; 260, 3xx and the other 4xx do not.
 /// - A Director is **working** for 15 s after an acceptance. It is **limited** for a minute after it has accepted what
 ///   it had pushed back, if that concerned several Devices.
 /// - It is in an **outage** from its third refusal in a row, not counting repeats, until it accepts. Refused Devices
 ///   then have one try in each pause, and the pauses double from 1 s to 30 s.
 /// - The **full batch** has all Devices that need no request apart. Any other request is **extra**, and needs one of
-///   the 64 tokens of the Director's `ExportBudget`.
+///   the 64 tokens of the Director's `ExportBudget`. At a limit, only four come back each second, and checks get at
+///   most 40 and then one for every eighth full batch.
 /// - A **check** sends a Device alone, because a 204 may tell of only one Device of a request, as Loki's does.
+/// - A **repeat** sends refused messages again as they are. A **replay** reads the spool, and a **retry** is the replay
+///   of what was set aside.
+/// - A Device gets a **strike** if it is pushed back alone while others are accepted, and is a suspect after three. Any
+///   other answer makes it a suspect if it comes twice.
 ///
 /// ## The states of a Device
 ///
@@ -37,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 ///                                   after 2, 10 or 15 s            others are accepted
 ///   Clear ────────────▶ Repeating ───────────────────▶ Divided ──────────────────────▶ Suspect
 ///     │                     ▲                           │   ▲
-///     │                     └── overload, every 30 s ───┘   │         An acceptance of all its messages
+///     │                     └── ───── overload ─────────┘   │         An acceptance of all its messages
 ///     └─────────────────── any other refusal ───────────────┘         makes a Device Clear again.
 /// ```
 ///
@@ -45,8 +51,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Live messages go to the spool if there is one, and their replay runs a [RefusalSearch]. That halves the request from
 /// the front. A single message is set aside when the Director has refused it, has accepted something else, and refuses
-/// it three more times. Without a spool it is dropped, after six. If nothing else is accepted, a later message goes as
-/// a probe after 3 s. A throttled Device probes after 12 s, and only its own accepted messages count.
+/// it three more times. Without a spool it is dropped, after six more. If nothing else is accepted within 3 s, a later
+/// message goes as a probe. For a throttled Device only its own accepted messages count, and its only probe is its
+/// second message, from 12 s after its first refusal.
 ///
 /// The durations are in [ExportTimes]. *Confined to one event loop.*
 final class RefusalPolicy {
@@ -75,7 +82,7 @@ final class RefusalPolicy {
 
     /// What the policy needs to know of its backlog.
     interface Backlog {
-        /// Whether live messages that come back go to a spool.
+        /// Whether messages that come back go to a spool. False in a replay.
         boolean canSpool();
 
         /// Whether its memory is nearly full, or its listener ends.
@@ -143,6 +150,11 @@ final class RefusalPolicy {
 
         boolean isAtLimit() {
             return working && director.budget.isLimited(nanos);
+        }
+
+        /// Whether the Director was not working, and has accepted something since.
+        boolean directorHasComeBack() {
+            return !working && director.hasAcceptedSince(nanos - ExportTimes.WORKING);
         }
 
         boolean suggestsOverload() {
@@ -221,12 +233,14 @@ final class RefusalPolicy {
                 return 0;
             }
             if (!refusal.answer.pushesBack()) {
-                return STRIKES_MAX;
+                // A new answer may be the start of an outage.
+                return refusal.answer.code().equals(last.answer.code()) ? STRIKES_MAX : 0;
             }
             return state instanceof Repeating || refusal.director.budget.hasShownLimitSince(last.nanos) ? 0 : 1;
         }
 
-        /// Whether it is the first push-back since the Director has come back. Earlier refusals then no longer count.
+        /// Whether it is the first push-back since the Director has come back. Its search and its waits then begin
+        /// anew.
         boolean startsAfresh(Refusal refusal) {
             return mayRepeat(refusal.nanos)
                     && last != null
@@ -242,8 +256,7 @@ final class RefusalPolicy {
                     && last != null
                     && last.answer.pushesBack()
                     && last.answer.waitMillis() < 0
-                    && (last.director.budget.hasShownLimitSince(last.nanos + 1)
-                            || !last.working && last.director.isWorking(last.nanos));
+                    && (last.director.budget.hasShownLimitSince(last.nanos + 1) || last.directorHasComeBack());
         }
 
         /// Whether a limit or an outage can explain its last refusal.
@@ -289,9 +302,10 @@ final class RefusalPolicy {
             return search != null && search.isForData() ? Purpose.SEARCH : Purpose.DIVISION;
         }
         // A Device whose message was set aside in the last minute is likely to send more of them.
-        return needsCheck(device, standing, director, nowNanos) || ofListener.wasLatelySetAside(device, nowNanos)
-                ? Purpose.CHECK
-                : null;
+        if (ofListener.wasLatelySetAside(device, nowNanos)) {
+            return Purpose.SEARCH;
+        }
+        return needsCheck(device, standing, director, nowNanos) ? Purpose.CHECK : null;
     }
 
     /// Only a Director that answers 204, or has accepted nothing yet, gets checks. Each replay checks again, since old
@@ -316,18 +330,20 @@ final class RefusalPolicy {
         return alone ? 1 : standing.devicesMax;
     }
 
-    /// Whether a Device that has got no token waits for one. If not, it goes in the full batch.
+    /// Whether a Device that has got no token waits for one. If not, it goes in the full batch. Only a Device that
+    /// would spoil that batch waits without an end, and at a limited Director no other waits at all.
     boolean waitsForToken(IpAddress device, Purpose purpose, ExportHistory director, long nowNanos) {
         if (purpose == Purpose.SUSPECT) {
+            onDelayed(nowNanos);
             return true;
         }
         if (!hasSpool() && backlog.isUrgent()) {
             return false;
         }
-        if (!standing(device).mayBeInnocent()) {
+        if (!standing(device).mayBeInnocent() || ofListener.wasLatelySetAside(device, nowNanos)) {
             return true;
         }
-        long patienceNanos = hasSpool() || purpose != Purpose.CHECK ? ExportTimes.WAIT_MAX : ExportTimes.WAIT;
+        long patienceNanos = hasSpool() || purpose != Purpose.CHECK ? ExportTimes.WAIT_MAX : ExportTimes.GAP;
         return !director.budget.isLimited(nowNanos) && director.budget.onShortage(nowNanos) < patienceNanos;
     }
 
@@ -406,14 +422,17 @@ final class RefusalPolicy {
             device.policy.onRefusedWithOthers(device.address, request, refusal);
             repeats |= device.policy.repeats(device.address);
         }
-        if (counts && !request.extra) {
+        if (counts && !request.extra && !(repeats && refusal.isAtLimit())) {
             director.onSharedRefusal(request.sentNanos);
         }
         if (repeats) {
             // All Devices pause, unless a request that was in flight beside this one has just made room.
             boolean asked = answer.waitMillis() >= 0;
             long usualNanos = director.hasAcceptedSince(request.sentNanos) ? 0 : ExportTimes.WAIT;
-            director.budget.pause(answer.waitNanos(usualNanos, ExportTimes.SHARED_RETRY_AFTER_MAX), asked, nowNanos);
+            long nanos = answer.waitNanos(usualNanos, ExportTimes.SHARED_RETRY_AFTER_MAX);
+            if (counts || nanos > 0) {
+                director.budget.pause(nanos, asked, nowNanos);
+            }
             return Action.WAIT;
         }
         if (counts) {
@@ -515,6 +534,9 @@ final class RefusalPolicy {
                 director.onTooLarge(request.bytes, nowNanos);
             }
             var refusal = new Refusal(director, answer, 1, request.messages, nowNanos);
+            if (request.messages == 1 && !refusal.working && answer.throttles()) {
+                director.onSizeIrrelevant();
+            }
             if (interruptsSearch(refusal)) {
                 return repeat(answer, nowNanos);
             }
@@ -639,8 +661,9 @@ final class RefusalPolicy {
             return answer.throttles() ? Action.WAIT : probeFurther(later, nowNanos);
         }
 
-        /// Once Loki has a much newer message, it refuses the older ones for good. So the last message of this export
-        /// is tried first, and a Director that may be recovering gets no such probe.
+        /// Once Loki has a much newer message, it refuses the older ones for good. So if the newest is over
+        /// 20 minutes ahead, the last of this export goes first, and a Director that may be recovering gets no
+        copy.
         private Action probeFurther(Later later, long nowNanos) {
             if (!searching().search.probesWithNewest(director, nowNanos)) {
                 return Action.WAIT;

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.delivery.tcp;
 
-import com.nimbusds.oauth2.sdk.id.State;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.CloseJudge;

@@ -18,13 +18,16 @@ class ExportRulesTest {
         delivery.spool.AsideSchedule.lacksRoom,        0, theOldestThatIsAsideGivesWayToWaitingMessages true
         delivery.replay.Replay.freesNoRoom,            0, theOldestThatIsAsideGivesWayToWaitingMessages false
         delivery.queue.MessageQueue.takeBack,          0, aDeviceWithoutAnAnswerKeepsNoRefusedOneFromTheSpool
-        delivery.otlp.BacklogDevices.mayShare,         1, aDeviceWhoseRefusalOthersWouldHideIsNotConfirmed
+        delivery.otlp.RefusalPolicy.needsCheck,        0, aDeviceWhoseRefusalOthersWouldHideIsNotConfirmed
         delivery.otlp.RefusalSearch.isOverdue,         0, manyBadLinesFarAwayHoldUpNoLaterOnes
         delivery.otlp.RefusalSearch.setsRequestsAside, 0, newMessagesPassABacklogThatIsTooOld 1 10000
         delivery.otlp.RefusalSearch.probesWithNewest,  0, newMessagesPassABacklogThatIsTooOld 1 10000
         delivery.otlp.OtlpTransfers.admitsNext,        1, aRequestSpansMuchLessThanAnHour
         delivery.otlp.RequestSequence.onTimeout,       0, aLineThatGetsNoAnswerIsSetAsideInTheEnd
-        delivery.otlp.LogExport.canWait,               1, newDevicesDoNotWaitLongForRequestsOfTheirOwn
+        director.ExportBudget.onShortage,              0, newDevicesDoNotWaitLongForRequestsOfTheirOwn
+        delivery.otlp.RefusalPolicy.waitsForToken,     0, withASpoolManyDevicesWaitForAnAnswerThatHidesNothing
+        delivery.otlp.RefusalPolicy.onUnanswered,      0, aLineThatGetsNoAnswerHoldsUpNoOtherDevice
+        delivery.otlp.DeviceStandings.wasLatelySetAside, 0, aDeviceThatKeepsSendingBadLinesSpoilsNoFurtherSharedRequests
         director.ExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0
         director.ExportBackoff.refusesAllWith,         0, aRetrySearchesAtTheDirectorThatWorks
         delivery.SpoolOverflow.wasMoved, 0, aThrottledDeviceThatFillsTheSpoolNeitherGivesWayNorStopsTheOthers UDP_TO_TCP
@@ -35,11 +38,12 @@ class ExportRulesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        delivery.otlp.BacklogDevices.needsSharing,      0, devicesShareTheFewRequests TCP 0 8 0
-        director.ExportOverload.isPaused,               0, devicesShareTheFewRequests TCP 0 8 0
-        director.ExportHistory.isTransient,             0, mostMessagesArriveWithinAMinute 503 12300
+        director.ExportBudget.holdsBack,                0, devicesShareTheFewRequests TCP 0 8 0
+        delivery.otlp.RefusalPolicy$Refusal.suggestsOverload, 0, mostMessagesArriveWithinAMinute 503 4300
+        delivery.otlp.RefusalPolicy$Standing.mayRepeat, 0, mostMessagesArriveWithinAMinute 429 1000
+        delivery.otlp.RefusalPolicy$Attempt.goesFirstOnce, 0, mostMessagesArriveWithinAMinute 429 1000
         delivery.otlp.LogExporter$Answer.mayHideRejections, 0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
-        delivery.otlp.AcceptedDevices$Entry.goesAlone,  0, aLineThatAlwaysGetsTheSameAnswerIsStillFound
+        delivery.otlp.RefusalPolicy$Standing.repeatNanos, 999000000000, aLineThatAlwaysGetsTheSameAnswerIsStillFound
         """)
     void eachRuleForOverloadIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), OverloadedDirectorTest.class, test);
@@ -49,15 +53,34 @@ class ExportRulesTest {
     @CsvSource(textBlock = """
         delivery.spool.SourcePositions$Exact.takes, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
         delivery.spool.DeviceQueues.sharedMessagesBefore, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
-        delivery.replay.SharedQueueRules.isPassDue, 0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.replay.SharedQueueRules.isPassDue, 0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 500
         delivery.replay.SharedQueueRules.isAtEnd,   0, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.replay.SharedQueueRules.isPassDue, 1, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
-        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain
+        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 500
         delivery.spool.DeviceQueues.hasTurn,        1, noPassBeginsWhileAnotherWaitsForAnAnswer
         """)
     void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
         assertFails(new BrokenRule(method, result), ManyThrottledDevicesTest.class, test);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        director.ExportBudget.tryAcquire,         1, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
+        director.ExportBudget.isLimited,          0, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
+        director.ExportHistory.onThrottledForGood, 0, aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch TCP 200 true 20000
+        director.ExportHistory.onSizeIrrelevant,  0, oneSchedule 118
+        director.ExportBudget.onPushedBackAlone,  0, oneSchedule 88
+        delivery.otlp.RefusalPolicy.devicesMax,   1, oneBadLineCausesNoRequestOfEachDevice
+        delivery.otlp.RefusalPolicy$Attempt.interruptsSearch, 0, aSearchGoesOnAlthoughTheLimitRefusesMostOfItsRequests 2
+        delivery.otlp.RefusalPolicy$Standing.isWorthRepeating, 0, oneRefusalCausesNoRequestOfEachDevice 429 0
+        delivery.otlp.RefusalPolicy$Standing.repeatMayHide, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
+        delivery.otlp.RefusalPolicy$Standing.strikesOf, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
+        delivery.otlp.RefusalPolicy$Standing.startsAfresh, 0, oneSchedule 123
+        delivery.otlp.RefusalPolicy$Standing.waitHasEnded, 0, oneSchedule 123
+        """)
+    void eachRuleForLimitsIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
+        assertFails(new BrokenRule(method, result), LimitedDirectorSim.class, test);
     }
 
     /// @param test its name and arguments

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Up to 2,000 Devices before a Director with a [RequestLimit]. No message is at fault, so the gateway has to keep up
 /// with a [PlainShipper].
@@ -71,12 +73,7 @@ class LimitedDirectorSim {
     @CsvSource({"403, UDP_TO_TCP, 1, false", "403, TCP, 64, true", "503, UDP_TO_TCP, 1, true", "403, TCP, 64, false"})
     void aBadLineIsFoundWithinTheLimit(int status, Transport transport, int eventLoops, boolean spool) {
         var fleet = new Fleet(transport, 1000, 200, eventLoops, spool);
-        var run = start(fleet, new Store(new RequestLimit(Kind.REQUESTS, 25, 25), 429, 204, 20, Outage.NONE));
-        var limited = run.status;
-        run.status = messages -> {
-            int answer = limited.applyAsInt(messages);
-            return answer == 204 && messages.stream().anyMatch(run.bad::contains) ? status : answer;
-        };
+        var run = startBehindFirewall(fleet, 25, status);
         send(run, fleet, 10);
         run.bad.addAll(run.send(0, 1));
         send(run, fleet, 70);
@@ -84,6 +81,32 @@ class LimitedDirectorSim {
 
         run.assertValidArrived();
         assertThat(run.longestDelayMillis(device -> device > 0)).isLessThan(30_000);
+    }
+
+    @Test
+    void oneBadLineCausesNoRequestOfEachDevice() {
+        var run = new ScriptedExports(Transport.UDP_TO_TCP, 0, 1);
+        run.refuseBadWith(403);
+        run.sendFor(2, 1000, 1);
+        run.requests.clear();
+        run.bad.addAll(run.send(0, 1));
+        run.sendFor(5, 1000, 1);
+
+        run.assertValidArrived();
+        assertThat(run.requests.size()).isLessThan(70);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5})
+    void aSearchGoesOnAlthoughTheLimitRefusesMostOfItsRequests(int requests) {
+        var fleet = new Fleet(Transport.TCP, 10, 100, 1, true);
+        var run = startBehindFirewall(fleet, requests, 403);
+        send(run, fleet, 10);
+        run.bad.add(run.send(0, 20).get(7));
+        send(run, fleet, 100);
+        run.pass(10);
+
+        assertThat(run.longestDelayMillis(_ -> true)).isLessThan(90_000);
     }
 
     /// As in Loki, an answer tells only of the last Device, which is a random one.
@@ -113,11 +136,14 @@ class LimitedDirectorSim {
         run.sendFor(40, 8, 1);
 
         assertThat(run.stored).hasSize(7 * 40).allMatch(each -> each.device > 0);
+        assertThat(run.troubles().values())
+                .map(Trouble.Occurrences::sender)
+                .containsExactly(SimulatedWorld.addressOf(0));
     }
 
     /// A plain shipper would repeat its first full batch for ever.
     @ParameterizedTest
-    @CsvSource({"UDP_TO_TCP, 200, false, 5000", "TCP, 100, true, 20000", "TCP, 3, true, 5000"})
+    @CsvSource({"UDP_TO_TCP, 200, false, 5000", "TCP, 200, true, 20000", "TCP, 3, true, 5000"})
     void aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch(
             Transport transport, int devices, boolean spool, int outageMillis) {
         var fleet = new Fleet(transport, devices, 200, 1, spool);
@@ -141,15 +167,20 @@ class LimitedDirectorSim {
         simulate(Integer.getInteger("limit.schedules", 300));
     }
 
-    private static void simulate(int schedules) {
-        for (int seed = 0; seed < schedules; seed++) {
-            var random = new SplittableRandom(seed);
-            var fleet = anyFleet(random);
-            var store = anyStore(random, fleet);
-            assertThatCode(() -> audit(fleet, store, 70, LAG_MILLIS_MAX))
-                    .as("seed %d: %s, %s", seed, fleet, store)
-                    .doesNotThrowAnyException();
-        }
+    /// These have an outage before the limit, or so few Devices that one could always be first.
+    @ParameterizedTest
+    @ValueSource(ints = {41, 72, 102, 123})
+    void oneSchedule(int seed) {
+        var random = new SplittableRandom(seed);
+        var fleet = anyFleet(random);
+        var store = anyStore(random, fleet);
+        assertThatCode(() -> audit(fleet, store, 70, LAG_MILLIS_MAX))
+                .as("seed %d: %s, %s", seed, fleet, store)
+                .doesNotThrowAnyException();
+    }
+
+    private void simulate(int schedules) {
+        IntStream.range(0, schedules).forEach(this::oneSchedule);
     }
 
     private static Fleet anyFleet(RandomGenerator random) {
@@ -200,7 +231,9 @@ class LimitedDirectorSim {
         assertThat(troubles.keySet())
                 .as("set aside")
                 .noneMatch(each -> each.code().startsWith(Trouble.ASIDE));
-        assertThat(troubles.values()).as("blames a Device").allMatch(each -> each.sender() == null);
+        if (fleet.devices > 1) {
+            assertThat(troubles.values()).as("blames a Device").allMatch(each -> each.sender() == null);
+        }
         return run;
     }
 
@@ -210,8 +243,24 @@ class LimitedDirectorSim {
             world.exportRoundBytes = 4 << 20;
         });
         var use = store.limit.new Use();
-        run.answerMillis = store.answerMillis;
-        run.status = messages -> store.answer(use, messages.size(), run.world.time.millis());
+        run.status = messages -> {
+            int status = store.answer(use, messages.size(), run.world.time.millis());
+            // A proxy's refusal overtakes the answers of a slow store.
+            run.answerMillis = status == store.refusal ? Math.min(store.answerMillis, 20) : store.answerMillis;
+            return status;
+        };
+        return run;
+    }
+
+    /// A request that the firewall refuses has counted for the limit.
+    private static ScriptedExports startBehindFirewall(Fleet fleet, int requests, int status) {
+        var run =
+                start(fleet, new Store(new RequestLimit(Kind.REQUESTS, requests, requests), 429, 204, 20, Outage.NONE));
+        var limited = run.status;
+        run.status = messages -> {
+            int answer = limited.applyAsInt(messages);
+            return answer == 204 && messages.stream().anyMatch(run.bad::contains) ? status : answer;
+        };
         return run;
     }
 

@@ -52,12 +52,13 @@ class ManyThrottledDevicesTest {
         assertThat(Objects.requireNonNull(run.gateway.spool()).queues()).hasSize(1);
     }
 
-    @Test
-    void devicesThatHaveJoinedThemInAnOutageGetFreeAgain() {
+    @ParameterizedTest
+    @ValueSource(ints = {500, 503})
+    void devicesThatHaveJoinedThemInAnOutageGetFreeAgain(int status) {
         var run = gateway(SimulatedSetup.Transport.TCP);
         throttle(run);
         sendFor(run, 40);
-        run.status = _ -> 503;
+        run.status = _ -> status;
         sendFor(run, 20);
         throttle(run);
         sendFor(run, 80);

@@ -58,7 +58,7 @@ class OverloadedDirectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"429, 370", "502, 1000", "503, 4300", "503, 12300"})
+    @CsvSource({"429, 370", "429, 1000", "429, 4300", "502, 1000", "503, 4300", "503, 12300"})
     void mostMessagesArriveWithinAMinute(int status, int interval) {
         intervalMillis = interval;
         var run = overloaded(SimulatedSetup.Transport.TCP, ScriptedExports.LARGE_SPOOL, status);

@@ -393,6 +393,7 @@ class RefusedMessagesTest {
     void manyNewDevicesFarAwaySoonShareRequests(Transport transport, int spoolBytes) {
         var run = new ScriptedExports(transport, spoolBytes, 1);
         run.answerMillis = 200;
+        run.status = _ -> 204;
         run.sendFor(8, 1000, 1);
         run.requests.clear();
 
@@ -406,6 +407,7 @@ class RefusedMessagesTest {
     @Test
     void newDevicesDoNotWaitLongForRequestsOfTheirOwn() {
         var run = new ScriptedExports(UDP_TO_TCP, 0, 1);
+        run.status = _ -> 204;
         run.answerMillis = 1000;
 
         run.sendFor(1, 1000, 1);
