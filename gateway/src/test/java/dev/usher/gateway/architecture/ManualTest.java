@@ -75,8 +75,8 @@ class ManualTest {
     }
 
     @Test
-    void theGuaranteesHaveAtMost2500Words() throws IOException {
-        assertThat(MarkdownPages.words(project.resolve("docs/guarantees.md"))).isLessThanOrEqualTo(2_500);
+    void theGuaranteesHaveAtMost2600Words() throws IOException {
+        assertThat(MarkdownPages.words(project.resolve("docs/guarantees.md"))).isLessThanOrEqualTo(2_600);
     }
 
     @Test

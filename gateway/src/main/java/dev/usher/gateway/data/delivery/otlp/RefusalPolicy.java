@@ -661,9 +661,8 @@ final class RefusalPolicy {
             return answer.throttles() ? Action.WAIT : probeFurther(later, nowNanos);
         }
 
-        /// Once Loki has a much newer message, it refuses the older ones for good. So if the newest is over
-        /// 20 minutes ahead, the last of this export goes first, and a Director that may be recovering gets no
-        copy.
+        /// Once Loki has a much newer message, it refuses the older ones for good. So if the newest is far ahead,
+        /// the last of this export goes first, and a Director that may be recovering gets no copy.
         private Action probeFurther(Later later, long nowNanos) {
             if (!searching().search.probesWithNewest(director, nowNanos)) {
                 return Action.WAIT;
