@@ -33,12 +33,15 @@ public final class ExportBackoff {
 
     synchronized void onAccepted() {
         refusalsInARow = 0;
+        lastAnswer = "";
         pauses = 0;
     }
 
     /// Notes a refusal that may be part of an outage.
-    public synchronized void onRefused(String answer, long nowNanos) {
-        lastAnswer = answer;
+    ///
+    /// @param expected whether its Device is known to be refused, so that other messages may well pass
+    public synchronized void onRefused(String answer, boolean expected, long nowNanos) {
+        lastAnswer = expected ? lastAnswer : answer;
         refusalsInARow = Math.min(refusalsInARow + 1, REFUSALS_OF_OUTAGE);
         if (refusalsInARow < REFUSALS_OF_OUTAGE || isPaused(nowNanos)) {
             return;

@@ -436,7 +436,7 @@ final class RefusalPolicy {
             return Action.WAIT;
         }
         if (counts) {
-            director.backoff.onRefused(answer.code(), nowNanos);
+            director.backoff.onRefused(answer.code(), false, nowNanos);
         }
         return answer.blamesDirector() ? Action.LEAVE_DIRECTOR : Action.CONTINUE;
     }
@@ -642,7 +642,7 @@ final class RefusalPolicy {
             }
             director.backoff.delay(key, answer.waitNanos(nanos, ExportTimes.RETRY_AFTER_MAX), nowNanos);
             if (!kind.isRetry()) {
-                director.backoff.onRefused(answer.code(), nowNanos);
+                director.backoff.onRefused(answer.code(), standing(device).state instanceof Suspect, nowNanos);
             }
             return Action.WAIT;
         }
@@ -775,10 +775,11 @@ final class RefusalPolicy {
         sharedRefusals.remove(device);
     }
 
-    /// Whether the status names `device` for `answer`, and not its Director's limit.
-    boolean blames(IpAddress device, Answer answer, ExportHistory director, long nowNanos) {
-        return standing(device).state instanceof Suspect
-                && !(answer.pushesBack() && director.budget.isLimited(nowNanos));
+    /// Whether the status names `device` for `answer`, and not its Director's limit. A limit on bytes can refuse
+    /// one Device's backlog and pass the small requests of the others.
+    boolean blames(IpAddress device, Answer answer, int messages, ExportHistory director, long nowNanos) {
+        boolean mayBeLimit = answer.pushesBack() && (messages > 1 || director.budget.isLimited(nowNanos));
+        return standing(device).state instanceof Suspect && !mayBeLimit;
     }
 
     boolean repeats(IpAddress device) {

@@ -150,7 +150,8 @@ abstract class RequestSequence {
         if (!any.devices.policy.kind.isRetry() && (merged == null || merged.reports(this))) {
             boolean blamed = target.suspect()
                     && sent.onlyDevice != null
-                    && any.devices.policy.blames(sent.onlyDevice, answer, history, callbacks.nowNanos());
+                    && any.devices.policy.blames(
+                            sent.onlyDevice, answer, sent.part.messages(), history, callbacks.nowNanos());
             any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {

@@ -117,7 +117,7 @@ class RefusalPolicyTest implements RefusalPolicy.Backlog {
 
         assertThat(actions.subList(0, 12)).containsOnly(Action.WAIT);
         assertThat(actions.subList(12, 60)).containsOnly(Action.PROBE);
-        assertThat(policy.blames(FIRST, answer(429), director, now)).isTrue();
+        assertThat(policy.blames(FIRST, answer(429), 1, director, now)).isTrue();
     }
 
     @Test

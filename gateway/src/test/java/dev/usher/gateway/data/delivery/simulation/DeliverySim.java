@@ -36,6 +36,7 @@ class DeliverySim {
         "30668, a new message behind a full window of refused ones",
         "52991, a probe after another answer and then throttling",
         "60336, a spool that takes some returned batches",
+        "78503, a retry at a Director that only gets one bad line",
         "93401, a drain during the last replay with resend off",
         "95381, a line with 429 before others that are aside",
         "107161, refused messages in an export that holds them back",
