@@ -537,9 +537,6 @@ final class RefusalPolicy {
             if (request.messages == 1 && !refusal.working && answer.throttles()) {
                 director.onSizeIrrelevant();
             }
-            if (interruptsSearch(refusal)) {
-                return repeat(answer, nowNanos);
-            }
             noteRefusal(device, refusal);
             if (repeats(device)) {
                 return repeat(answer, nowNanos);
@@ -559,17 +556,6 @@ final class RefusalPolicy {
                     request,
                     later,
                     nowNanos);
-        }
-
-        /// The push-back of a limit tells a search nothing about a message that gets another answer, such as 403.
-        private boolean interruptsSearch(Refusal refusal) {
-            var search = searches.get(device);
-            return refusal.answer.pushesBack()
-                    && refusal.isAtLimit()
-                    && search != null
-                    && search.isForData()
-                    && !standing(device).mayBeInnocent()
-                    && !backlog.isLastTry();
         }
 
         /// At its first strike, the others may only have been quicker. So they pause, at most once in 15 s.

@@ -40,7 +40,7 @@ class ExportRulesTest {
     @CsvSource(textBlock = """
         director.ExportBudget.holdsBack,                0, devicesShareTheFewRequests TCP 0 8 0
         delivery.otlp.RefusalPolicy$Refusal.suggestsOverload, 0, mostMessagesArriveWithinAMinute 503 4300
-        delivery.otlp.RefusalPolicy$Standing.mayRepeat, 0, mostMessagesArriveWithinAMinute 429 1000
+        delivery.otlp.RefusalPolicy$Standing.mayRepeat, 0, mostMessagesArriveWithinAMinute 503 12300
         delivery.otlp.RefusalPolicy$Attempt.goesFirstOnce, 0, mostMessagesArriveWithinAMinute 429 1000
         delivery.otlp.LogExporter$Answer.mayHideRejections, 0, aStoreWhoseAnswerCanHideARejectionStillGetsNewDevicesAlone
         delivery.otlp.RefusalPolicy$Standing.repeatNanos, 999000000000, aLineThatAlwaysGetsTheSameAnswerIsStillFound
@@ -72,7 +72,6 @@ class ExportRulesTest {
         director.ExportHistory.onSizeIrrelevant,  0, oneSchedule 118
         director.ExportBudget.onPushedBackAlone,  0, oneSchedule 88
         delivery.otlp.RefusalPolicy.devicesMax,   1, oneBadLineCausesNoRequestOfEachDevice
-        delivery.otlp.RefusalPolicy$Attempt.interruptsSearch, 0, aSearchGoesOnAlthoughTheLimitRefusesMostOfItsRequests 2
         delivery.otlp.RefusalPolicy$Standing.isWorthRepeating, 0, oneRefusalCausesNoRequestOfEachDevice 429 0
         delivery.otlp.RefusalPolicy$Standing.repeatMayHide, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
         delivery.otlp.RefusalPolicy$Standing.strikesOf, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
