@@ -116,9 +116,14 @@ public final class OtlpTransfers implements Transfers {
         return pausedAt != null && isHeldBackAt(pausedAt);
     }
 
+    /// A pause counts as a refusal that has just begun, so a replay that ends moves its messages like refused ones.
     @Override
     public long refusedNanos() {
-        return devices.policy.delayedNanos(callbacks.nowNanos());
+        return Math.max(devices.policy.delayedNanos(callbacks.nowNanos()), awaitsPause() ? 0 : -1);
+    }
+
+    private boolean awaitsPause() {
+        return pausedAt != null && queue.waitingBytes() > 0;
     }
 
     @Override

@@ -40,6 +40,7 @@ class DeliverySim {
         "93401, a drain during the last replay with resend off",
         "95381, a line with 429 before others that are aside",
         "107161, refused messages in an export that holds them back",
+        "153925, a listener that ends while its replay repeats",
         "159694, an old refusal at another Director"
     })
     void aRareScheduleKeepsEveryPromise(long seed, String situation) {

@@ -139,12 +139,12 @@ final class Excuses {
     }
 
     /// A file that has lost its cursor and its end also counts messages that were replayed since the last sync, and
-    /// one copy of a message that was being set aside.
+    /// one copy of a message that was moving to another queue.
     void onPowerFailure(long syncedMillis, Set<Message> stored) {
         audit.allowAnotherCountedLoss(
                 each -> setup.hasSpool()
                         && (each.failed || each.rewound || each.neededUntilMillis >= syncedMillis)
-                        && (!stored.contains(each) || each.wasAside),
+                        && (!stored.contains(each) || each.wasAside || each.copiesMax > 1),
                 "not synced");
         stored.forEach(each -> each.mayBeRepeatedUncounted |= each.sends > 0 || each.copiesMax > 1);
         onRewind();

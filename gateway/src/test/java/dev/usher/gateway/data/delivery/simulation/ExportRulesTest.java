@@ -53,11 +53,11 @@ class ExportRulesTest {
     @CsvSource(textBlock = """
         delivery.spool.SourcePositions$Exact.takes, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
         delivery.spool.DeviceQueues.sharedMessagesBefore, 0, theyKeepTheirOrderThroughARestartAndDelayNoOther TCP
-        delivery.replay.SharedQueueRules.isPassDue, 0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 500
+        delivery.replay.SharedQueueRules.isPassDue, 0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 20
         delivery.replay.SharedQueueRules.isAtEnd,   0, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.replay.SharedQueueRules.isPassDue, 1, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
-        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 500
+        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 20
         delivery.spool.DeviceQueues.hasTurn,        1, noPassBeginsWhileAnotherWaitsForAnAnswer
         """)
     void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {

@@ -109,6 +109,30 @@ class LimitedDirectorSim {
         assertThat(run.longestDelayMillis(_ -> true)).isLessThan(90_000);
     }
 
+    @Test
+    void aStopInAPauseRepeatsNothing() {
+        var run = new ScriptedExports(
+                Transport.TCP, ScriptedExports.LARGE_SPOOL, 1, world -> world.exportRoundBytes = 1 << 20);
+        run.sendFor(1, 4, 1);
+        var use = new RequestLimit(Kind.REQUESTS, 0.2, 2).new Use();
+        run.status = messages -> use.admits(messages.size(), run.world.time.millis(), 0) ? 200 : 503;
+        run.world.directors.getFirst().become(SimulatedCollector.Condition.DEAD);
+        run.pass(3);
+        run.sendFor(2, 4, 2500);
+        run.world.directors.getFirst().become(SimulatedCollector.Condition.RUNNING);
+        run.pass(3);
+        assertThat(run.stored).hasSizeBetween(1000, 19_000);
+
+        run.gateway.stop();
+        run.pass(4);
+        run.status = _ -> 200;
+        run.startNextProcess();
+        run.pass(10);
+
+        run.assertValidArrived();
+        assertThat(run.stored.size()).isEqualTo(run.valid().size());
+    }
+
     /// As in Loki, an answer tells only of the last Device, which is a random one.
     private static int answerOfLoki(ScriptedExports run, List<MessageAudit.Message> messages, IntPredicate throttled) {
         return throttled.test(messages.get(run.world.random.nextInt(messages.size())).device) ? 429 : 204;

@@ -53,13 +53,13 @@ class ManyThrottledDevicesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {500, 503})
-    void devicesThatHaveJoinedThemInAnOutageGetFreeAgain(int status) {
+    @ValueSource(ints = {20, 30})
+    void devicesThatHaveJoinedThemInAnOutageGetFreeAgain(int seconds) {
         var run = gateway(SimulatedSetup.Transport.TCP);
         throttle(run);
         sendFor(run, 40);
-        run.status = _ -> status;
-        sendFor(run, 20);
+        run.status = _ -> 503;
+        sendFor(run, seconds);
         throttle(run);
         sendFor(run, 80);
 
@@ -68,7 +68,8 @@ class ManyThrottledDevicesTest {
 
         assertThat(run.stored).containsAll(latest);
         // The outage, two pauses in which 64 Devices each have a try, and a move.
-        assertThat(run.longestDelayMillis(device -> device < HEALTHY)).isLessThan(20_000 + 2 * 30_000 + 10_000);
+        assertThat(run.longestDelayMillis(device -> device < HEALTHY))
+                .isLessThan(seconds * 1000L + 2 * 30_000 + 10_000);
     }
 
     @ParameterizedTest
