@@ -92,17 +92,10 @@ public final class OtlpTransfers implements Transfers {
     @Override
     public boolean prepare(EndpointHealth target, boolean settled, long nowNanos) {
         pausedAt = isHeldBackAt(target) ? target : null;
-        if (device != null
-                && devices.policy.isHeldBack(device, target.exports, nowNanos)
-                && !awaitsTry(target, nowNanos)) {
+        if (device != null && devices.policy.isHeldBack(device, target.exports, nowNanos)) {
             devices.policy.onDelayed(nowNanos);
         }
         return pausedAt == null && nowNanos - notBeforeNanos >= 0;
-    }
-
-    /// An outage gives its tries in turns, which a Device would miss if it moved on meanwhile.
-    private boolean awaitsTry(EndpointHealth target, long nowNanos) {
-        return devices.replayed != null && devices.replayed.isShared() && target.exports.backoff.isPaused(nowNanos);
     }
 
     @Override

@@ -12,9 +12,6 @@ public interface ReplayedQueue {
     /// 0 unless its messages were set aside before.
     int asideLevel();
 
-    /// Whether refused Devices share it, which each get a try before they move on.
-    boolean isShared();
-
     /// Whether the replay has yet to read some of it.
     boolean hasUnread();
 

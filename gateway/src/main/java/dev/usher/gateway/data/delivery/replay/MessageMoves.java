@@ -102,11 +102,6 @@ final class MessageMoves implements ReplayedQueue {
     }
 
     @Override
-    public boolean isShared() {
-        return queue.id instanceof QueueName.Shared;
-    }
-
-    @Override
     public boolean hasUnread() {
         return reader.hasUnread();
     }

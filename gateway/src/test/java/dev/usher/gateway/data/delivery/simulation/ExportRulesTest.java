@@ -57,7 +57,6 @@ class ExportRulesTest {
         delivery.replay.SharedQueueRules.isAtEnd,   0, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.replay.SharedQueueRules.isPassDue, 1, eachPassEndsAlthoughTheDevicesGoOnSending
         delivery.spool.SideQueues.findSources,      0, afterARestartNoOtherDeviceWaitsForAPass
-        delivery.otlp.OtlpTransfers.awaitsTry,      0, devicesThatHaveJoinedThemInAnOutageGetFreeAgain 20
         delivery.spool.DeviceQueues.hasTurn,        1, noPassBeginsWhileAnotherWaitsForAnAnswer
         """)
     void eachRuleForSharedQueuesIsNeeded(String method, long result, String test) throws ReflectiveOperationException {
