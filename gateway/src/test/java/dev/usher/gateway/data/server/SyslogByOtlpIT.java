@@ -260,7 +260,7 @@ class SyslogByOtlpIT {
         var name = "fw,OU=%s,O=%<s,L=%<s".formatted("x".repeat(60));
         var sockets =
                 authority.serverContext(authority.issue(folder, name, "fw")).getSocketFactory();
-        store.status = texts -> texts.size() * (300 + name.length() + 250) > 4 << 20 ? 503 : 204;
+        store.status = texts -> texts.size() * (300 + name.length() + 250) > 4 << 20 ? 503 : 200;
         try (var gateway = withClientCertificates(authority, folder).start();
                 var device = sockets.createSocket("127.0.0.1", gateway.port())) {
             gateway.setHealth("a", DirectorHealth.DOWN);
