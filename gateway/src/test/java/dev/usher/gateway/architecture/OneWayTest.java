@@ -29,7 +29,7 @@ class OneWayTest {
     @Test
     void onlyTheAuthoriserRunsTheStages() {
         assertThat(callers(RouteStage.class, "route")).containsOnly("Authoriser.runStages", "Authoriser.routeSpooled");
-        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("Authoriser.runStages");
+        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("Authoriser.checkAccess");
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
                 .containsOnly(
                         "Authoriser.authenticate",

@@ -111,11 +111,7 @@ public final class Authoriser implements RequestAuthoriser {
                 snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
             case Rejected(var cause, var routed, var _, var _) -> new Rejected<>(cause, routed);
             case Passed(var first) -> {
-                var denied = AclStage.checkClusterAccess(first);
-                if (denied != null) {
-                    yield new Rejected<>(denied, first);
-                }
-                var result = authenticate(first, token, nowMillis);
+                var result = checkAccess(first, token, nowMillis);
                 if (first.target().fallback() != null && result instanceof Passed(var passed)) {
                     result = new Passed<>(state.fallbacks.apply(passed, bound));
                 }
@@ -131,6 +127,11 @@ public final class Authoriser implements RequestAuthoriser {
     public static @Nullable RoutedExchange routeSpooled(
             ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
         return RouteStage.route(snapshot, policy, source, source, name) instanceof Passed(var routed) ? routed : null;
+    }
+
+    private StageResult<AuthenticatedExchange> checkAccess(RoutedExchange routed, PresentedToken token, long now) {
+        var denied = AclStage.checkClusterAccess(routed);
+        return denied == null ? authenticate(routed, token, now) : new Rejected<>(denied, routed);
     }
 
     private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
@@ -265,8 +266,7 @@ public final class Authoriser implements RequestAuthoriser {
         var token = previous.token();
         boolean admitted = currentOrLast(before.cluster()).enabled()
                 && access.cluster().enabled()
-                && AclStage.checkClusterAccess(access) == null
-                && TokenAuthenticationStage.authenticateAgain(access, token, listener.ticker.epochMillis())
+                && checkAccess(access, new PresentedToken.Known(token), listener.ticker.epochMillis())
                         instanceof Passed(AuthenticatedExchange(var _, var current))
                 && (token == null || current == null || token.attributes().equals(current.attributes()));
         return admitted ? state.drains.timeout() : Duration.ZERO;
