@@ -147,13 +147,13 @@ class StatusPrinterTest {
         var throttled = new Trouble(false, "status_429", TrafficUnit.REQUESTS, null);
         var figures = new SampleFigures().refusesDevice(throttled, 40).refusesDevice(throttled, 0);
 
-        assertThat(statusOf(figures)).contains("path").doesNotContain("0.0.0.7");
+        assertThat(statusOf(figures)).contains("reached a limit").doesNotContain("0.0.0.7");
         assertThat(statusOf(figures.refusesDevice(throttled, 40)))
                 .contains("The Device is 0.0.0.7.")
-                .doesNotContain("path");
+                .doesNotContain("reached a limit");
         assertThat(statusOf(figures.spools(SpoolBacklog.State.HOLDING, 1000, 40)))
                 .contains("safe in the spool", "The Device is 0.0.0.7.")
-                .doesNotContain("path");
+                .doesNotContain("reached a limit");
     }
 
     @Test
