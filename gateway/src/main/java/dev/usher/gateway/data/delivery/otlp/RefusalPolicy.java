@@ -184,6 +184,15 @@ final class RefusalPolicy {
                             next, false, Math.clamp(refusal.devices / PARTS, 1, devicesMax), newStrikes, refusal);
         }
 
+        /// Whether a limit has only kept the answer from a request that looks for the cause of another refusal.
+        boolean ignores(Refusal refusal) {
+            return refusal.answer.pushesBack()
+                    && refusal.isAtLimit()
+                    && last != null
+                    && !last.answer.pushesBack()
+                    && !mayBeInnocent();
+        }
+
         private State stateAfter(Refusal refusal) {
             long now = refusal.nanos;
             boolean pushBack = refusal.answer.pushesBack();
@@ -537,6 +546,9 @@ final class RefusalPolicy {
             if (request.messages == 1 && !refusal.working && answer.throttles()) {
                 director.onSizeIrrelevant();
             }
+            if (!kind.isRetry() && standing(device).ignores(refusal)) {
+                return repeat(answer, nowNanos);
+            }
             noteRefusal(device, refusal);
             if (repeats(device)) {
                 return repeat(answer, nowNanos);
@@ -730,7 +742,7 @@ final class RefusalPolicy {
             if (refusal.devices == 1 && refusal.answer.pushesBack() && !(standing.state instanceof Suspect)) {
                 refusal.director.budget.onPushedBackAlone(keyOf(device), refusal.nanos);
             }
-            store(device, standing.after(refusal));
+            store(device, standing.ignores(refusal) ? standing : standing.after(refusal));
         }
         if (repeats(device)) {
             endSearch(device);

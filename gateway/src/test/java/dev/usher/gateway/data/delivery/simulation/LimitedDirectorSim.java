@@ -109,6 +109,21 @@ class LimitedDirectorSim {
         assertThat(run.longestDelayMillis(_ -> true)).isLessThan(90_000);
     }
 
+    @ParameterizedTest
+    @CsvSource({"TCP, 503, 3", "UDP_TO_TCP, 429, 2"})
+    void aBadLineAtATightLimitDelaysTheOthersLittle(Transport transport, int refusal, int requests) {
+        var fleet = new Fleet(transport, 150, 100, 2, true);
+        var run = start(
+                fleet, new Store(new RequestLimit(Kind.REQUESTS, requests, requests), refusal, 204, 5, Outage.NONE));
+        addFirewall(run, 400);
+        send(run, fleet, 10);
+        run.bad.addAll(run.send(77, 1));
+        send(run, fleet, 60);
+        run.pass(10);
+
+        assertThat(run.longestDelayMillis(device -> device != 77)).isLessThan(30_000);
+    }
+
     @Test
     void aStopInAPauseRepeatsNothing() {
         var run = new ScriptedExports(
@@ -276,16 +291,20 @@ class LimitedDirectorSim {
         return run;
     }
 
-    /// A request that the firewall refuses has counted for the limit.
     private static ScriptedExports startBehindFirewall(Fleet fleet, int requests, int status) {
         var run =
                 start(fleet, new Store(new RequestLimit(Kind.REQUESTS, requests, requests), 429, 204, 20, Outage.NONE));
+        addFirewall(run, status);
+        return run;
+    }
+
+    /// A request that the firewall refuses has counted for the limit.
+    private static void addFirewall(ScriptedExports run, int status) {
         var limited = run.status;
         run.status = messages -> {
             int answer = limited.applyAsInt(messages);
             return answer == 204 && messages.stream().anyMatch(run.bad::contains) ? status : answer;
         };
-        return run;
     }
 
     /// The Devices take turns.
