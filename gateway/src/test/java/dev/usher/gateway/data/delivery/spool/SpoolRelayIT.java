@@ -471,7 +471,7 @@ class SpoolRelayIT {
     private void awaitEmpty(TestGateway gateway) {
         await("the spool is empty", () -> {
             time.skip(Duration.ofMillis(200));
-            return status(gateway).bytes() == 0;
+            return status(gateway).bytes() == 0 && status(gateway).messages() == 0;
         });
     }
 
