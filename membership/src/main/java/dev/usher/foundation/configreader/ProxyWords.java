@@ -166,7 +166,7 @@ public final class ProxyWords {
     /// Keys whose answer is the same in every section, and is more than a word.
     private static final Map<String, String> REMARKS = Map.of(
             "acl", "Usher admits by clusters[].access.restriction, and routes by listeners[].routes[].match",
-            "deny", "Usher has no deny list: allow the other ranges in clusters[].access.restriction.sources",
+            "deny", "Usher has its deny list in clusters[].access.deny",
             "expect", "Usher's http check always expects a status 2xx or 3xx",
             "forwardfor", "Usher sends X-Forwarded-For by default");
 

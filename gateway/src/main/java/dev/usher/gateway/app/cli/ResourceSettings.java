@@ -136,7 +136,7 @@ final class ResourceSettings {
                     && base.getValue(key) instanceof JsonObject old
                     && theirs.getValue(key) instanceof JsonObject their) {
                 value = merge(old, my, their);
-            } else if (key.equals("sources")
+            } else if ((key.equals("sources") || key.equals("deny"))
                     && Objects.requireNonNullElse(value, JsonArray.of()) instanceof JsonArray my
                     && base.getValue(key) instanceof JsonArray old
                     && theirs.getValue(key) instanceof JsonArray their) {

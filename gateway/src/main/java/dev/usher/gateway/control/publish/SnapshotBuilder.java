@@ -22,13 +22,14 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Converts listener and cluster settings into a snapshot without version, with every Director eligible. A cluster
@@ -42,6 +43,9 @@ public final class SnapshotBuilder {
 
     /// By the PEM text of the authorities. Services share them: that of the system holds over a hundred certificates.
     private final Map<String, DirectorCertificateVerifier> verifiers = new HashMap<>();
+
+    /// By the allow-lists that they join, which may be too long to be joined again at each change of a token.
+    private final Map<List<IpAllowList>, IpAllowList> unions = new HashMap<>();
 
     private final String localZone;
 
@@ -65,15 +69,20 @@ public final class SnapshotBuilder {
         forgetUnusedVerifiers(declaredClusters);
         var listeners = new HashMap<ListenerName, ListenerPolicy>();
         declaredListeners.forEach(settings -> listeners.put(settings.name(), listener(settings, clusters)));
+        unions.values()
+                .retainAll(listeners.values().stream()
+                        .map(ListenerPolicy::connectionAllowList)
+                        .toList());
         return new ConfigurationSnapshot(0, listeners, clusters, complete);
     }
 
-    private static ListenerPolicy listener(ListenerSettings settings, Map<ClusterName, Cluster> clusters) {
+    private ListenerPolicy listener(ListenerSettings settings, Map<ClusterName, Cluster> clusters) {
         var syslog = settings.protocol().syslog();
         return new ListenerPolicy(
                 settings.name(),
                 settings.routes(),
-                combinedAllowList(settings, clusters),
+                combinedAllowList(listsBehind(settings, clusters, Cluster::allowList)),
+                listsBehind(settings, clusters, Cluster::denyList),
                 IpAllowList.of(settings.trustedProxies()),
                 settings.tokenRequirement(),
                 Map.of(),
@@ -81,17 +90,25 @@ public final class SnapshotBuilder {
     }
 
     /// The addresses that at least one cluster behind the listener allows; null if one of them allows all.
-    private static @Nullable IpAllowList combinedAllowList(
-            ListenerSettings settings, Map<ClusterName, Cluster> clusters) {
-        var lists = new ArrayList<IpAllowList>();
+    private @Nullable IpAllowList combinedAllowList(List<IpAllowList> lists) {
+        return lists.isEmpty() ? null : unions.computeIfAbsent(lists, IpAllowList::union);
+    }
+
+    /// One list of each cluster behind the listener; empty if one of them has none.
+    private static List<IpAllowList> listsBehind(
+            ListenerSettings settings,
+            Map<ClusterName, Cluster> clusters,
+            Function<Cluster, @Nullable IpAllowList> listOf) {
+        var lists = new LinkedHashSet<IpAllowList>();
         for (var route : settings.routes()) {
             var cluster = clusters.get(route.cluster());
-            if (cluster == null || cluster.allowList() == null) {
-                return null;
+            var list = cluster == null ? null : listOf.apply(cluster);
+            if (list == null) {
+                return List.of();
             }
-            lists.add(cluster.allowList());
+            lists.add(list);
         }
-        return IpAllowList.union(lists);
+        return List.copyOf(lists);
     }
 
     private Cluster cluster(ClusterSettings settings) {
@@ -105,6 +122,9 @@ public final class SnapshotBuilder {
                         .map(director -> director(settings, director))
                         .toList(),
                 restriction.enabled() ? IpAllowList.of(restriction.sources()) : null,
+                settings.access().deny().isEmpty()
+                        ? null
+                        : IpAllowList.of(settings.access().deny()),
                 tokens.enabled(),
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),

@@ -14,7 +14,9 @@ import dev.usher.gateway.core.snapshot.TokenDigestIndex;
 import dev.usher.gateway.core.status.DirectorRosterEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the next snapshot and reuses every object of the last one that is equal, down to token indexes
@@ -63,6 +65,7 @@ final class SnapshotStateMerger {
                 declared.name(),
                 declared.routes(),
                 reuse(before.connectionAllowList(), declared.connectionAllowList()),
+                reuse(before.connectionDenyLists(), declared.connectionDenyLists()),
                 reuseAllowList(before.trustedProxies(), declared.trustedProxies()),
                 declared.tokenRequirement(),
                 declared.deviceClusters(),
@@ -86,6 +89,7 @@ final class SnapshotStateMerger {
                 declared.enabled(),
                 before == null || leaving == null ? directors : leaving.addTo(before, directors),
                 reuse(before == null ? null : before.allowList(), declared.allowList()),
+                reuse(before == null ? null : before.denyList(), declared.denyList()),
                 declared.tokensRequired(),
                 reuse(before == null ? null : before.tokens(), declared.tokens()),
                 before != null && before.issuers().equals(declared.issuers()) ? before.issuers() : declared.issuers(),
@@ -112,6 +116,12 @@ final class SnapshotStateMerger {
 
     private static @Nullable IpAllowList reuse(@Nullable IpAllowList before, @Nullable IpAllowList declared) {
         return declared == null ? null : reuseAllowList(before, declared);
+    }
+
+    private static List<IpAllowList> reuse(List<IpAllowList> before, List<IpAllowList> declared) {
+        return IntStream.range(0, declared.size())
+                .mapToObj(i -> reuseAllowList(i < before.size() ? before.get(i) : null, declared.get(i)))
+                .toList();
     }
 
     private static IpAllowList reuseAllowList(@Nullable IpAllowList before, IpAllowList declared) {

@@ -14,11 +14,14 @@ import dev.usher.gateway.core.config.cluster.Since;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.EncryptedSecret;
 import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.IpRangeSubtraction;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +29,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each column is read on its own, so that the access rules apply whatever else a newer version has written. An item of
 /// the allow-list that is not understood admits nobody.
+///
+/// Released gateways know no deny list. With one, the columns `restricted` and `sources` therefore hold the allow-list
+/// less the denied addresses, and the two lists as they were written stand in `settings`. A released gateway then
+/// refuses the same senders, and changes no row that has this unknown key.
 final class ClusterColumns implements RowFormat.Columns {
 
     private static final String SIDECAR_REVISION = "configuration";
+    private static final String ACCESS = "access";
 
     /// The defaults of these sections serve traffic as well as any other value, if not in the same way.
     private static final Pattern HAS_SAFE_DEFAULT = Pattern.compile("(balancing|retry|update)(\\..*)?");
@@ -58,6 +66,12 @@ final class ClusterColumns implements RowFormat.Columns {
                 .map(issuer -> issuer.withSecret(ClusterColumns::ciphertext))
                 .toList();
         Since.stored(IssuerSettings.STORED, issuers).forEach(policies::put);
+        var deny = settings.access().deny();
+        if (!deny.isEmpty()) {
+            policies.put(ACCESS, Since.stored(ClusterAccessSettings.SOURCE_KEYS, settings.access()));
+            var allowed = restriction.enabled() ? restriction.sources() : IpRangeSubtraction.ALL_ADDRESSES;
+            restriction = new ClusterAccessSettings.Restriction(true, IpRangeSubtraction.subtract(allowed, deny));
+        }
         var growth = row.growth() == null ? null : row.growth().encode();
         var type = StoredType.of(settings.type(), policies.encode());
         return RowFormat.columns(
@@ -110,17 +124,33 @@ final class ClusterColumns implements RowFormat.Columns {
         int sidecarRevision =
                 json.isPresent() && json.get().remove(SIDECAR_REVISION) instanceof Integer revision ? revision : 1;
         var issuers = json.map(this::takeIssuers).orElse(List.of());
+        var tokens = new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of(), issuers, Map.of());
+        var access = json.flatMap(all -> takeSourceLists(all, tokens))
+                .orElseGet(() -> new ClusterAccessSettings(
+                        new ClusterAccessSettings.Restriction(
+                                flag("restricted"), understoodItems("sources", IpRange::parse)),
+                        tokens));
         return new ClusterSettings(
                 new ClusterName(text("name")),
                 flag("enabled"),
                 sidecarRevision,
                 coordination(),
                 List.of(),
-                new ClusterAccessSettings(
-                        new ClusterAccessSettings.Restriction(
-                                flag("restricted"), understoodItems("sources", IpRange::parse)),
-                        new ClusterAccessSettings.Tokens(flag("tokens_demanded"), List.of(), issuers, Map.of())),
+                access,
                 json.map(this::policies).orElse(ClusterPolicies.DEFAULTS));
+    }
+
+    /// Empty without a deny list, and if anything of the lists is not understood.
+    private Optional<ClusterAccessSettings> takeSourceLists(JsonObject json, ClusterAccessSettings.Tokens tokens) {
+        var lists = json.remove(ACCESS);
+        if (lists == null) {
+            return Optional.empty();
+        }
+        var closed = new ClusterAccessSettings(new ClusterAccessSettings.Restriction(true, List.of()), tokens);
+        var parsed = ConfigReader.parseStoredJson(
+                Json.encode(lists), section -> ClusterAccessSettings.SOURCE_KEYS.readOver(closed, section));
+        parsed.mistakes().forEach(mistake -> report("settings.access." + mistake.path() + ": " + mistake.problem()));
+        return parsed.mistakes().isEmpty() ? Optional.ofNullable(parsed.value()) : Optional.empty();
     }
 
     /// An unknown key may restrict an issuer, and without one entry a later one might apply. So all count, or none.

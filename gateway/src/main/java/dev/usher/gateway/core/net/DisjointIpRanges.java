@@ -61,7 +61,7 @@ record DisjointIpRanges(List<IpAddress> starts, List<Integer> rangeIndexes) {
     }
 
     /// The next address, or null when `address` is the last of its version.
-    private static @Nullable IpAddress successor(IpAddress address, boolean v4) {
+    static @Nullable IpAddress successor(IpAddress address, boolean v4) {
         long low = address.low() + 1;
         var next = new IpAddress(low == 0 ? address.high() + 1 : address.high(), low);
         boolean overflow = v4 ? !next.v4() : next.high() == 0 && low == 0;

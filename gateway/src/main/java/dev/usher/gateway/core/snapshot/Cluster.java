@@ -14,6 +14,7 @@ import dev.usher.gateway.core.config.cluster.TraceSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param enabled a disabled cluster rejects everything with `cluster_disabled`
 /// @param allowList the source addresses that may use it; null for all
+/// @param denyList the source addresses that may not, whatever else admits them; null for none
 /// @param tokensRequired whether requests need an access token, unless the listener says otherwise
 /// @param tokens the access tokens that are valid here
 /// @param services those with settings of their own
@@ -32,6 +34,7 @@ public record Cluster(
         boolean enabled,
         List<Director> directors,
         @Nullable IpAllowList allowList,
+        @Nullable IpAllowList denyList,
         boolean tokensRequired,
         TokenDigestIndex tokens,
         List<IssuerSettings> issuers,
@@ -87,6 +90,24 @@ public record Cluster(
         directors = List.copyOf(directors);
         issuers = List.copyOf(issuers);
         services = Map.copyOf(services);
+    }
+
+    /// Without a deny list.
+    public Cluster(
+            ClusterName name,
+            boolean enabled,
+            List<Director> directors,
+            @Nullable IpAllowList allowList,
+            boolean tokensRequired,
+            TokenDigestIndex tokens,
+            List<IssuerSettings> issuers,
+            ClusterPolicies policies,
+            Map<ServiceName, Service> services) {
+        this(name, enabled, directors, allowList, null, tokensRequired, tokens, issuers, policies, services);
+    }
+
+    public boolean denies(IpAddress source) {
+        return denyList != null && denyList.contains(source);
     }
 
     public BalancingSettings balancing() {

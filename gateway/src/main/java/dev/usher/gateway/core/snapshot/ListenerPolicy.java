@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param routes tried in order; the first that matches wins
 /// @param connectionAllowList the addresses that at least one cluster behind this listener allows; null
 /// when one allows all
+/// @param connectionDenyLists the deny list of each cluster behind this listener; empty when one has none
 /// @param trustedProxies proxies whose forwarded client address is used
 /// @param tokenRequirement whether requests need an access token
 /// @param deviceClusters by address, the clusters to which Devices are assigned; empty unless a route asks. It is
@@ -26,6 +27,7 @@ public record ListenerPolicy(
         ListenerName name,
         List<RoutingRule> routes,
         @Nullable IpAllowList connectionAllowList,
+        List<IpAllowList> connectionDenyLists,
         IpAllowList trustedProxies,
         TokenRequirement tokenRequirement,
         Map<IpAddress, ClusterName> deviceClusters,
@@ -33,20 +35,28 @@ public record ListenerPolicy(
 
     public ListenerPolicy {
         routes = List.copyOf(routes);
+        connectionDenyLists = List.copyOf(connectionDenyLists);
     }
 
-    /// Without Devices.
+    /// Without Devices and deny lists.
     public ListenerPolicy(
             ListenerName name,
             List<RoutingRule> routes,
             @Nullable IpAllowList connectionAllowList,
             IpAllowList trustedProxies,
             TokenRequirement tokenRequirement) {
-        this(name, routes, connectionAllowList, trustedProxies, tokenRequirement, Map.of(), null);
+        this(name, routes, connectionAllowList, List.of(), trustedProxies, tokenRequirement, Map.of(), null);
     }
 
     public ListenerPolicy withDeviceClusters(Map<IpAddress, ClusterName> assigned) {
         return new ListenerPolicy(
-                name, routes, connectionAllowList, trustedProxies, tokenRequirement, assigned, syslogProtocol);
+                name,
+                routes,
+                connectionAllowList,
+                connectionDenyLists,
+                trustedProxies,
+                tokenRequirement,
+                assigned,
+                syslogProtocol);
     }
 }

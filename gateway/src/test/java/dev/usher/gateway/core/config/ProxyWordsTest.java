@@ -35,7 +35,7 @@ class ProxyWordsTest {
             directors: [{name: a, check_port: 1}] # check_port is clusters[].health.port
             health: {check_port: 1} # check_port is port
             health: {expect: 200} # 2xx or 3xx
-            access: {deny: []} # no deny list
+            deny: [] # clusters[].access.deny
             access: {tokens: {issuers: [{iss: a}]}} # iss is issuer
             access: {tokens: {issuers: [{aud: a}]}} # aud is audience
             access: {tokens: {issuers: [{jwks_uri: a}]}} # jwks_uri is keys_url

@@ -92,8 +92,7 @@ public final class ClusterRules {
     }
 
     public static ClusterRow withRestriction(ClusterRow before, ClusterAccessSettings.Restriction restriction) {
-        var tokens = before.settings().access().tokens();
-        var settings = before.settings().withAccess(new ClusterAccessSettings(restriction, tokens));
+        var settings = before.settings().withAccess(before.settings().access().withRestriction(restriction));
         return before.withSettings(settings);
     }
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Which source addresses and access tokens may use a cluster.
-public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
+///
+/// @param deny the sources that are refused, whatever `restriction` and `tokens` say
+public record ClusterAccessSettings(Restriction restriction, List<IpRange> deny, Tokens tokens) {
 
     /// Restricts a cluster to some source addresses.
     ///
@@ -79,15 +81,32 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
     static final Section<ClusterAccessSettings> API_KEYS =
             keys(Tokens.KEYS.without("list").with(IssuerSettings.IN_API));
 
+    /// The allow-list and the deny list alone, to be read over a base.
+    public static final Section<ClusterAccessSettings> SOURCE_KEYS = API_KEYS.without("tokens");
+
     public static final ClusterAccessSettings OPEN = KEYS.defaults();
+
+    public ClusterAccessSettings {
+        deny = List.copyOf(deny);
+    }
+
+    /// Without a deny list.
+    public ClusterAccessSettings(Restriction restriction, Tokens tokens) {
+        this(restriction, List.of(), tokens);
+    }
+
+    public ClusterAccessSettings withRestriction(Restriction value) {
+        return new ClusterAccessSettings(value, deny, tokens);
+    }
 
     /// The same restriction with other tokens.
     public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
-        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
+        return new ClusterAccessSettings(restriction, deny, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
     }
 
     public ClusterAccessSettings withIssuers(List<IssuerSettings> issuers) {
-        return new ClusterAccessSettings(restriction, new Tokens(tokens.enabled, tokens.list, issuers, tokens.revoked));
+        return new ClusterAccessSettings(
+                restriction, deny, new Tokens(tokens.enabled, tokens.list, issuers, tokens.revoked));
     }
 
     private static Section<ClusterAccessSettings> keys(Section<Tokens> tokens) {
@@ -96,6 +115,11 @@ public record ClusterAccessSettings(Restriction restriction, Tokens tokens) {
                 Keys.section("restriction", Restriction.KEYS)
                         .merged()
                         .doc("The allow-list, which admits clients by their source address."),
+                IpRangeListReader.key("deny")
+                        .removable()
+                        .tagged(Since.level(8))
+                        .doc("IP addresses, ranges and CIDR blocks that are refused, whatever the allow-list and"
+                                + " the tokens say."),
                 Keys.section("tokens", tokens).merged().doc("The access tokens of the cluster."));
     }
 }

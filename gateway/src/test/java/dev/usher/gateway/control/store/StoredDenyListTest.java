@@ -1,0 +1,111 @@
+package dev.usher.gateway.control.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.control.cluster.ClusterFixtures;
+import dev.usher.gateway.core.config.cluster.ClusterAccessSettings;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ManagementMode;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.net.IpRange;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class StoredDenyListTest {
+    private static final List<IpRange> RANGES = Stream.of(
+                    "0.0.0.0/0",
+                    "::/0",
+                    "0.0.0.0",
+                    "255.255.255.255",
+                    "10.0.0.0/8",
+                    "10.1.2.3",
+                    "10.1.2.0-10.1.2.3",
+                    "::ffff:10.2.0.0/112",
+                    "::fffe:0:0/95",
+                    "::",
+                    "2001:db8::/32",
+                    "2001:db8::/64",
+                    "ffff::/16")
+            .map(IpRange::parse)
+            .toList();
+
+    @Test
+    void theColumnsThatReleasedGatewaysReadAdmitTheSameAddresses() {
+        for (int seed = 0; seed < 200; seed++) {
+            var random = new Random(seed);
+            var allowed = someRanges(random);
+            var denied = someRanges(random);
+            boolean enabled = random.nextBoolean();
+            var row = row(enabled, allowed, denied);
+
+            RowFormat.Columns columns = ClusterColumns.write(row)::get;
+
+            assertThat(ClusterColumns.read(columns).settings().access())
+                    .isEqualTo(row.settings().access());
+            var released = IpAllowList.of(columns.list("sources", IpRange::parse));
+            var allowList = IpAllowList.of(allowed);
+            var denyList = IpAllowList.of(denied);
+            for (var address : edges()) {
+                assertThat(!columns.flag("restricted") || released.contains(address))
+                        .as("seed %d, %s", seed, address)
+                        .isEqualTo((!enabled || allowList.contains(address)) && !denyList.contains(address));
+            }
+        }
+    }
+
+    @Test
+    void aDeniedSourceThatIsNotUnderstoodStaysRefused() {
+        var denied = IpRange.parse("10.1.2.3");
+        var columns = ClusterColumns.write(row(false, List.of(), List.of(denied)));
+        columns.put("settings", String.valueOf(columns.get("settings")).replace("10.1.2.3", "country:xx"));
+
+        var row = ClusterColumns.read(columns::get);
+
+        var restriction = row.settings().access().restriction();
+        assertThat(row.unreadable()).isNotNull();
+        assertThat(restriction.enabled()).isTrue();
+        assertThat(IpAllowList.of(restriction.sources()).contains(denied.first()))
+                .isFalse();
+    }
+
+    @Test
+    void twoListsOfTheLargestSizeAreReadBack() {
+        var ranges = IntStream.range(0, 20_000)
+                .mapToObj(i -> IpRange.parse("2001:db8:aaaa:bbbb:cccc:dddd:%x:1".formatted(i)))
+                .toList();
+        var row = row(true, ranges.subList(0, 10_000), ranges.subList(10_000, 20_000));
+
+        var read = ClusterColumns.read(ClusterColumns.write(row)::get);
+
+        assertThat(read.unreadable()).isNull();
+        assertThat(read.settings().access().deny()).hasSize(10_000);
+    }
+
+    @Test
+    void aDenyListNeedsALevelThatNoEarlierReleaseHas() {
+        assertThat(SettingsLevels.needed(row(false, List.of(), RANGES).settings()))
+                .containsEntry("access.deny", 8);
+    }
+
+    private static List<IpRange> someRanges(Random random) {
+        return RANGES.stream().filter(_ -> random.nextInt(4) == 0).toList();
+    }
+
+    private static List<IpAddress> edges() {
+        return RANGES.stream()
+                .flatMap(range -> Stream.of(range.first(), range.last()))
+                .flatMap(end -> Stream.of(-1, 0, 1).map(step -> new IpAddress(end.high(), end.low() + step)))
+                .toList();
+    }
+
+    private static ClusterRow row(boolean enabled, List<IpRange> allowed, List<IpRange> denied) {
+        var access = new ClusterAccessSettings(
+                new ClusterAccessSettings.Restriction(enabled, allowed), denied, ClusterAccessSettings.OPEN.tokens());
+        var settings = ClusterFixtures.settings(new ClusterName("eu-west"), ManagementMode.MANAGED, List.of());
+        return new ClusterRow(settings.withAccess(access), 1, 0);
+    }
+}
