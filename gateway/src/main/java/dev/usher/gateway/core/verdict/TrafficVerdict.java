@@ -76,8 +76,7 @@ public final class TrafficVerdict {
         var advice = new Advice(settings, !own.isEmpty());
         var backlogs = new BacklogFindings(listener, down, advice).all().toList();
         return Stream.of(
-                        new TroubleFindings(listener, suspects, advice)
-                                .all(backlogs.stream().noneMatch(BacklogFindings::blamesExports)),
+                        new TroubleFindings(listener, suspects, advice).all(backlogs),
                         backlogs.stream(),
                         BacklogFindings.ofAside(listener),
                         slowed(listener))

@@ -22,12 +22,13 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     /// So many unused connections in a minute say nothing, even if they are the only new ones.
     private static final int SPARE_CONNECTIONS = 2;
 
-    /// @param withRepeats false if the finding of a backlog tells of the repeated exports
-    Stream<Finding> all(boolean withRepeats) {
+    /// @param backlogs the findings of its backlogs, each of which may tell of one cause of repeated exports
+    Stream<Finding> all(List<Finding> backlogs) {
+        var told = backlogs.stream().map(each -> each.subject().code()).toList();
         return listener.steps().stream()
                 .flatMap(step -> step.troubles().keySet().stream())
                 .distinct()
-                .filter(each -> matters(each) && (withRepeats || !listener.repeats(each)))
+                .filter(each -> matters(each) && !(listener.repeats(each) && told.contains(each.publicCode())))
                 .map(each -> finding(each, false));
     }
 

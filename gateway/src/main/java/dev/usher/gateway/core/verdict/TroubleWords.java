@@ -64,6 +64,7 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
     private static String adviceForAnswer(String status) {
         return switch (status) {
             case "429" -> "The Directors, or a proxy before them, have reached a limit. Raise it, or add Directors.";
+            case "502", "504" -> "Check whether the store behind the Directors' proxy is down or overloaded.";
             case "503" -> "Check the load and limits of the Directors, and of any proxy before them.";
             default -> "Check the Directors' load and limits, and the service's path and headers.";
         };

@@ -157,6 +157,18 @@ class StatusPrinterTest {
     }
 
     @Test
+    void aLimitHidesNoOtherAnswerWhileTheSpoolHoldsMessages() {
+        var figures = new SampleFigures();
+        for (var code : List.of("status_400", "status_400", "status_503")) {
+            figures.refusesDevice(new Trouble(false, code, TrafficUnit.REQUESTS, null), 40);
+        }
+
+        assertThat(statusOf(figures.spools(SpoolBacklog.State.HOLDING, 1000, 40)))
+                .contains("safe in the spool", "answer 400")
+                .containsOnlyOnce("answer 503");
+    }
+
+    @Test
     void aSlowedSenderIsMarked() {
         var overview = new FixedOverview();
         overview.top = List.of(new SenderRate(
