@@ -180,8 +180,13 @@ final class RefusalPolicy {
             var next = newStrikes == STRIKES_MAX ? new Suspect() : stateAfter(refusal);
             return next instanceof Repeating
                     ? new Standing(next, checked && !repeatMayHide(refusal), devicesMax, newStrikes, refusal)
-                    : new Standing(
-                            next, false, Math.clamp(refusal.devices / PARTS, 1, devicesMax), newStrikes, refusal);
+                    : new Standing(next, false, devicesAfter(refusal), newStrikes, refusal);
+        }
+
+        /// How far push-backs have divided a Device says nothing of the cause of another answer.
+        private int devicesAfter(Refusal refusal) {
+            boolean newCause = last != null && last.answer.pushesBack() && !refusal.answer.pushesBack();
+            return Math.clamp(refusal.devices / PARTS, 1, newCause ? Integer.MAX_VALUE : devicesMax);
         }
 
         /// Whether a limit has only kept the answer from a request that looks for the cause of another refusal.
@@ -350,6 +355,7 @@ final class RefusalPolicy {
             return false;
         }
         if (!standing(device).mayBeInnocent() || ofListener.wasLatelySetAside(device, nowNanos)) {
+            onDelayed(nowNanos);
             return true;
         }
         long patienceNanos = hasSpool() || purpose != Purpose.CHECK ? ExportTimes.WAIT_MAX : ExportTimes.GAP;

@@ -124,6 +124,25 @@ class LimitedDirectorSim {
         assertThat(run.longestDelayMillis(device -> device != 77)).isLessThan(30_000);
     }
 
+    /// The line comes while the first checks still meet the limit. A kill would repeat what is delivered and spooled.
+    @ParameterizedTest
+    @CsvSource({"2, 140", "1, 3"})
+    void aSlowSearchKeepsLittleInTheSpoolThatWasDelivered(int requests, int badDevice) {
+        var fleet = new Fleet(Transport.TCP, 150, 100, 2, true);
+        var run = start(fleet, new Store(new RequestLimit(Kind.REQUESTS, requests, 2), 503, 204, 5, Outage.NONE));
+        addFirewall(run, 400);
+        send(run, fleet, 12);
+        run.bad.addAll(run.send(badDevice, 1));
+        for (int step = 0; step < 18; step++) {
+            send(run, fleet, 3);
+            long undelivered = run.world.audit.received() - run.stored.size();
+            assertThat(run.ledger().spooled() - undelivered).isLessThan(15L * fleet.rate);
+        }
+        run.pass(10);
+
+        assertThat(run.longestDelayMillis(device -> device != badDevice)).isLessThan(60_000);
+    }
+
     @Test
     void aStopInAPauseRepeatsNothing() {
         var run = new ScriptedExports(
