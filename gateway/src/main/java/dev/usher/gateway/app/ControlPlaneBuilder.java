@@ -14,6 +14,7 @@ import dev.usher.gateway.control.discovery.PoolDiscovery;
 import dev.usher.gateway.control.growth.GrowthEditor;
 import dev.usher.gateway.control.growth.GrowthPoller;
 import dev.usher.gateway.control.issuer.JwtChecker;
+import dev.usher.gateway.control.lockout.LockoutPreviews;
 import dev.usher.gateway.control.publish.LeavingDirectors;
 import dev.usher.gateway.control.publish.SnapshotPublisher;
 import dev.usher.gateway.control.reconcile.ConfigurationReconciler;
@@ -33,6 +34,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.status.DirectorStatus;
 import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.gateway.data.pipeline.LockoutSearch;
 import dev.usher.membership.protocol.EnrolledKeys;
 import java.security.SecureRandom;
 import java.util.List;
@@ -67,6 +69,7 @@ final class ControlPlaneBuilder {
             ConfigurationReconciler reconciler,
             PoolDiscovery discovery,
             JwtChecker jwtChecker,
+            LockoutPreviews lockouts,
             @Nullable SharedStoreHeartbeat heartbeat,
             @Nullable StoreApiDependencies storeApi) {}
 
@@ -119,6 +122,7 @@ final class ControlPlaneBuilder {
         discovery.awaitFirstLookups();
         dataPlane.setDiscovering(false);
         var totals = startDirectorTotals(heartbeat, data);
+        var lockouts = startLockoutPreviews(heartbeat, reconciler, data);
         if (heartbeat != null) {
             heartbeat.start(timers, data.shutdown()::isReplaced, inTakeover);
             context.onStop(heartbeat.useRecorder().traffic()::flushAtStop);
@@ -135,7 +139,7 @@ final class ControlPlaneBuilder {
         context.onStop(channel::stop);
         var storeApi = stored == null || heartbeat == null
                 ? null
-                : storeApi(stored, heartbeat, startRollouts(heartbeat, data));
+                : storeApi(stored, heartbeat, startRollouts(heartbeat, data), lockouts);
 
         data.meters().rosterRejections(rosterWatchers::rejectionCounts);
         channel.registerCertificates(data.certificates());
@@ -148,6 +152,7 @@ final class ControlPlaneBuilder {
                 reconciler,
                 discovery,
                 jwtChecker,
+                lockouts,
                 heartbeat,
                 storeApi);
     }
@@ -167,6 +172,24 @@ final class ControlPlaneBuilder {
         context.onStop(totals.start(context.timers())::cancel);
         clusterStates.setDrainObstacles(totals::drainObstacle);
         return totals;
+    }
+
+    private LockoutPreviews startLockoutPreviews(
+            @Nullable SharedStoreHeartbeat heartbeat,
+            ConfigurationReconciler reconciler,
+            DataPlaneBuilder.Components data) {
+        var previews = new LockoutPreviews(
+                heartbeat == null
+                        ? GatewayInstance.parse(
+                                context.configuration().gateway().name())
+                        : heartbeat.self(),
+                reconciler::draft,
+                change -> LockoutSearch.run(change, data.deviceAccounts(), ticker.epochMillis()));
+        context.onStop(previews::close);
+        if (heartbeat != null && heartbeat.sharedStore()) {
+            previews.shareThrough(heartbeat.store(), ticker);
+        }
+        return previews;
     }
 
     private EnrolledKeys enrolledKeys() {
@@ -236,7 +259,10 @@ final class ControlPlaneBuilder {
 
     /// What the management API needs to read and change the store.
     private StoreApiDependencies storeApi(
-            StoreComponents components, SharedStoreHeartbeat heartbeat, RolloutRepository rollouts) {
+            StoreComponents components,
+            SharedStoreHeartbeat heartbeat,
+            RolloutRepository rollouts,
+            LockoutPreviews lockouts) {
         var store = components.store();
         var random = new SecureRandom();
         Predicate<DirectorName> connected =
@@ -255,6 +281,7 @@ final class ControlPlaneBuilder {
                 heartbeat.revocationAwaiter(),
                 heartbeat.useRecorder(),
                 heartbeat.connectionCounts(),
+                lockouts::ofRows,
                 heartbeat.advertisedAddress());
     }
 }

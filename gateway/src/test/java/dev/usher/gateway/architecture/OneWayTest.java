@@ -28,14 +28,17 @@ class OneWayTest {
 
     @Test
     void onlyTheAuthoriserRunsTheStages() {
-        assertThat(callers(RouteStage.class, "route")).containsOnly("Authoriser.runStages", "Authoriser.routeSpooled");
-        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("Authoriser.checkAccess");
+        assertThat(callers(RouteStage.class, "route"))
+                .containsOnly("AccessStages.runStages", "Authoriser.routeSpooled");
+        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("AccessStages.checkAccess");
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
                 .containsOnly(
                         "Authoriser.authenticate",
                         "Authoriser.authenticateSent",
                         "Authoriser.expiry",
-                        "Authoriser.runStages",
+                        "AccessStages.runStages",
+                        "Authoriser.digestsOf",
+                        "RememberedRun.authenticate",
                         "Authoriser.canSetHeaders");
         assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
         assertThat(callers(OverloadGuard.class, "wouldAdmitRequest")).containsOnly("Authoriser.isShed");

@@ -37,6 +37,7 @@ record PackageRules(String root) {
             Map.entry(
                     "gateway.core.explain",
                     List.of("gateway.core.exchange", "gateway.core.model", "gateway.core.net", "gateway.core.status")),
+            Map.entry("gateway.core.lockout", List.of("gateway.core.config", "gateway.core.snapshot")),
             Map.entry("gateway.core.tap", List.of("gateway.core", "foundation.time")),
             Map.entry("gateway.core.verdict", List.of("gateway.core")),
             Map.entry("gateway.core.status", List.of("gateway.core.model", "gateway.core.net")),
@@ -230,6 +231,15 @@ record PackageRules(String root) {
                             "foundation.files",
                             "gateway.core",
                             "gateway.control.api.json",
+                            "gateway.control.store",
+                            "foundation.time")),
+            Map.entry(
+                    "gateway.control.lockout",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.api.json",
+                            "gateway.control.reconcile",
+                            "gateway.control.report",
                             "gateway.control.store",
                             "foundation.time")),
             Map.entry("gateway.control.issuer", List.of("gateway.core", "foundation.configreader", "foundation.time")),

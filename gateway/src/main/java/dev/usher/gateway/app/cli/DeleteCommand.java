@@ -23,8 +23,15 @@ final class DeleteCommand extends NamedObjectsCommand {
         }
         var reader = reader();
         var objects = reader.named(kind, names);
-        for (var object : objects) {
-            reader.client().send("DELETE", kind.path(object) + "?dry_run=true", null, object.getLong("revision"));
+        // No rule forbids a revocation, and it may be too urgent to wait for the preview of a dry run.
+        if (kind != ResourceKind.TOKEN) {
+            for (var object : objects) {
+                var dryRun = reader.client()
+                        .send("DELETE", kind.path(object) + "?dry_run=true", null, object.getLong("revision"));
+                if (LockoutPrinter.needsAttention(dryRun)) {
+                    LockoutPrinter.format(dryRun).lines().forEach(this::note);
+                }
+            }
         }
         if (!confirmed && !context().terminal().ask(question(objects)).matches("(?i)y|yes")) {
             throw new IOException("Nothing was deleted (expected: the answer y, or --yes).");

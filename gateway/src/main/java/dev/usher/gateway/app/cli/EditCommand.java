@@ -118,7 +118,7 @@ final class EditCommand extends NamedObjectsCommand {
                 .plan(Map.of(label, latest))
                 .getFirst();
         print(
-                change.withRollout(change.execute(apiClient())),
+                change.withEffects(change.execute(apiClient())),
                 _ -> change.describe() + label + " " + change.result() + "\n");
     }
 

@@ -72,7 +72,7 @@ abstract class ManifestCommand extends ApiCommand {
                 .put("name", change.entry().name())
                 .put("result", change.result())
                 .put("difference", new JsonArray(change.difference()));
-        return change.withRollout(json);
+        return change.withEffects(json);
     }
 
     @Command(
@@ -89,6 +89,14 @@ abstract class ManifestCommand extends ApiCommand {
                     JsonObject.of(
                             "items", changes.stream().map(ManifestCommand::json).toList()),
                     _ -> text);
+            // Below the senders that one object would refuse, "no sender" for another would mislead.
+            if (format == Format.TABLE
+                    && changes.stream().map(PlannedChange::dryRun).noneMatch(LockoutPrinter::needsAttention)) {
+                changes.stream()
+                        .flatMap(
+                                change -> LockoutPrinter.format(change.dryRun()).lines())
+                        .forEach(this::noteOnce);
+            }
             return text.isEmpty() ? 0 : 1;
         }
     }

@@ -97,11 +97,10 @@ final class ManifestPlanner {
             completeDirectors(entry, body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
-        JsonObject rollout = null;
+        var result = JsonObject.of();
         try {
-            var result = client.post(entry.kind().listPath(entry.settings()) + DRY_RUN, body);
+            result = client.post(entry.kind().listPath(entry.settings()) + DRY_RUN, body);
             warn(entry, result, notes);
-            rollout = result.getJsonObject("planned_rollout");
         } catch (AdminApiException refusal) {
             for (var reason : reasons(refusal)) {
                 if (!isResolvedByManifest(entry, reason, awaited)) {
@@ -115,7 +114,7 @@ final class ManifestPlanner {
             }
         }
         return new PlannedChange(
-                entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited, rollout);
+                entry, null, body, SettingsDifference.lines(JsonObject.of(), entry.settings()), awaited, result);
     }
 
     /// Gives a cluster what the manifest says about its new Directors, which the dry run cannot know yet.
@@ -167,7 +166,7 @@ final class ManifestPlanner {
             before.getMap().putIfAbsent("port", entry.settings().getValue("port"));
             checkUnchanged(
                     entry, before.mergeIn(ResourceSettings.pick(current, "enabled")), current.getString("cluster"));
-            return new PlannedChange(entry, current, null, List.of(), List.of(), null);
+            return new PlannedChange(entry, current, null, List.of(), List.of(), JsonObject.of());
         }
         var body = entry.settings().copy();
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
@@ -185,8 +184,12 @@ final class ManifestPlanner {
             difference.add(ControlCharacterEscaper.escapeLine("~ a value that is not shown"
                     + (hidden.isEmpty() ? "" : " (" + hidden + ")") + ", or the order of a list"));
         }
-        return new PlannedChange(
-                entry, current, changed ? body : null, difference, List.of(), result.getJsonObject("planned_rollout"));
+        if (kind == ResourceKind.CLUSTER && Boolean.FALSE.equals(enabled) && current.getBoolean("enabled")) {
+            // This refuses all its senders, whatever else changes.
+            var disabled = client.send("POST", kind.path(current) + "/disable" + DRY_RUN, null, null);
+            result.put(LockoutPrinter.FIELD, disabled.getValue(LockoutPrinter.FIELD));
+        }
+        return new PlannedChange(entry, current, changed ? body : null, difference, List.of(), result);
     }
 
     private PlannedChange tokenChange(ManifestEntry entry, JsonObject current, JsonObject before) throws IOException {
@@ -202,10 +205,9 @@ final class ManifestPlanner {
         }
         checkUnchanged(entry, before.copy().mergeIn(body).mergeIn(digest), current.getString("cluster"));
         var old = ResourceSettings.pick(before, TokenChange.KEYS);
-        var next = body.isEmpty() || body.equals(old)
-                ? old
-                : ResourceSettings.pick(dryRun(entry, current, body), TokenChange.KEYS);
-        return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of(), null);
+        var result = body.isEmpty() || body.equals(old) ? old : dryRun(entry, current, body);
+        var next = ResourceSettings.pick(result, TokenChange.KEYS);
+        return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of(), result);
     }
 
     private JsonObject dryRun(ManifestEntry entry, JsonObject current, JsonObject body) throws IOException {

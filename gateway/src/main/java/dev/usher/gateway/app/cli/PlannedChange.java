@@ -5,6 +5,7 @@ import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What brings one object to its manifest entry.
@@ -13,29 +14,35 @@ import org.jspecify.annotations.Nullable;
 /// @param body what to send; null if at most `enabled` changes
 /// @param difference empty if nothing changes
 /// @param awaited Directors that must connect before this cluster can be created
-/// @param rollout the `planned_rollout` of the dry run; null for none
+/// @param dryRun the gateway's answer, with what the change would cause; empty for none
 record PlannedChange(
         ManifestEntry entry,
         @Nullable JsonObject current,
         @Nullable JsonObject body,
         List<String> difference,
         List<String> awaited,
-        @Nullable JsonObject rollout) {
+        JsonObject dryRun) {
 
     String result() {
         return current == null ? "created" : difference.isEmpty() ? "unchanged" : "changed";
     }
 
     String describe() {
+        var rollout = dryRun.getJsonObject("planned_rollout");
+        var lockout = LockoutPrinter.needsAttention(dryRun) ? LockoutPrinter.format(dryRun) : "";
         var effect = rollout == null ? "" : "\n! " + ControlCharacterEscaper.escapeLine(rollout.getString("detail"));
         return difference.isEmpty()
                 ? ""
-                : entry + (current == null ? " (new)\n" : "\n") + String.join("\n", difference) + effect + "\n\n";
+                : entry + (current == null ? " (new)\n" : "\n") + String.join("\n", difference) + effect + "\n"
+                        + lockout + "\n";
     }
 
-    /// Adds the planned rollout to output for programs.
-    JsonObject withRollout(JsonObject output) {
-        return rollout == null ? output : output.put("planned_rollout", rollout);
+    /// Adds the planned rollout, and who would be locked out, to output for programs.
+    JsonObject withEffects(JsonObject output) {
+        Stream.of("planned_rollout", LockoutPrinter.FIELD)
+                .filter(key -> dryRun.getValue(key) != null)
+                .forEach(key -> output.put(key, dryRun.getValue(key)));
+        return output;
     }
 
     /// Makes the change. Returns the object after it.

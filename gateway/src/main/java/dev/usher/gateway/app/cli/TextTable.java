@@ -39,7 +39,8 @@ final class TextTable {
         return Arrays.stream(keys).<@Nullable Object>map(object::getValue).toList();
     }
 
-    private static String format(Stream<List<@Nullable Object>> cells) {
+    /// Without a header; needs at least one row.
+    static String format(Stream<List<@Nullable Object>> cells) {
         var rows = cells.map(row -> row.stream()
                         .map(cell -> cell == null ? "-" : ControlCharacterEscaper.escapeLine(cell.toString()))
                         .toArray(String[]::new))

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.change;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.ChangeTransaction;
+import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.Store;
@@ -55,6 +56,14 @@ public record ChangePlan<T>(
 
     public static <T> ChangePlan<T> rejected(RowNotUnderstoodException row) {
         return rejected(Code.WRITTEN_BY_NEWER_VERSION, String.valueOf(row.getMessage()));
+    }
+
+    /// The same plan, whose dry run names the senders that `rows` would lock out.
+    public ChangePlan<T> previewing(ProposedRows rows) {
+        return outcome instanceof ChangeResult.Done<T> done
+                ? new ChangePlan<>(
+                        new ChangeResult.Done<>(done.value(), done.changed(), done.warnings(), rows), writes, entry)
+                : this;
     }
 
     /// Calls `decide` and applies its plan in one transaction; a dry run only reads.

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.change;
 
 import dev.usher.gateway.control.change.RuleViolation.Kind;
+import dev.usher.gateway.control.store.ProposedRows;
 import java.util.Comparator;
 import java.util.List;
 
@@ -12,9 +13,15 @@ public sealed interface ChangeResult<T> {
     /// @param value the object after the change
     /// @param changed false if the object was already as requested
     /// @param warnings what is legal but dangerous in the new state
-    record Done<T>(T value, boolean changed, List<RuleViolation> warnings) implements ChangeResult<T> {
+    /// @param rows what a preview of the change judges
+    record Done<T>(T value, boolean changed, List<RuleViolation> warnings, ProposedRows rows)
+            implements ChangeResult<T> {
         public Done {
             warnings = List.copyOf(warnings);
+        }
+
+        public Done(T value, boolean changed, List<RuleViolation> warnings) {
+            this(value, changed, warnings, ProposedRows.NONE);
         }
     }
 

@@ -19,6 +19,7 @@ import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
 import dev.usher.gateway.control.store.SecretEncryptor;
@@ -222,10 +223,11 @@ public final class ClusterEditor {
                         .map(director -> director.name() + (enabled ? " enabled" : " disabled"))
                         .collect(Collectors.joining(", ", "directors: ", "")));
         return ChangePlan.changed(
-                after.apply(settings),
-                List.of(),
-                author.activityEntry(CLUSTER, settings.name().value(), action, description.toString()),
-                List.of(changes -> changes.put(after)));
+                        after.apply(settings),
+                        List.of(),
+                        author.activityEntry(CLUSTER, settings.name().value(), action, description.toString()),
+                        List.of(changes -> changes.put(after)))
+                .previewing(ProposedRows.of(after));
     }
 
     /// Deletes a cluster; its Directors become standalone, in their states from before it was disabled.
@@ -245,10 +247,11 @@ public final class ClusterEditor {
             released.forEach(director -> writes.add(changes -> MemberChanges.release(changes, director)));
             var names = released.stream().map(each -> each.name().value()).collect(Collectors.joining(", "));
             return ChangePlan.changed(
-                    row,
-                    List.of(),
-                    author.activityEntry(CLUSTER, name.value(), "DeletedCluster", "released: " + names),
-                    writes);
+                            row,
+                            List.of(),
+                            author.activityEntry(CLUSTER, name.value(), "DeletedCluster", "released: " + names),
+                            writes)
+                    .previewing(ProposedRows.without(name));
         });
     }
 
@@ -314,10 +317,11 @@ public final class ClusterEditor {
         }
         var after = edited.nextRevision(!sameSidecarConfig);
         return ChangePlan.changed(
-                after,
-                violations.warnings(),
-                author.activityEntry(CLUSTER, before.name().value(), action, description.toString()),
-                writes(after, !sameSidecarConfig, members));
+                        after,
+                        violations.warnings(),
+                        author.activityEntry(CLUSTER, before.name().value(), action, description.toString()),
+                        writes(after, !sameSidecarConfig, members))
+                .previewing(ProposedRows.of(before, after));
     }
 
     /// @param newSidecarConfig whether the configuration of the cluster's sidecars changes

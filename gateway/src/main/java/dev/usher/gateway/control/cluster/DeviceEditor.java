@@ -10,6 +10,7 @@ import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DeviceRules;
 import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import java.util.List;
@@ -47,10 +48,11 @@ public final class DeviceEditor {
                     .addChange("director", null, row.director())
                     .addChange("cluster", null, row.cluster());
             return ChangePlan.changed(
-                    row,
-                    List.of(),
-                    author.activityEntry(DEVICE, row.name(), "CreatedDevice", description.toString()),
-                    List.of(changes -> changes.put(row)));
+                            row,
+                            List.of(),
+                            author.activityEntry(DEVICE, row.name(), "CreatedDevice", description.toString()),
+                            List.of(changes -> changes.put(row)))
+                    .previewing(ProposedRows.of(row.unassigned(), row));
         });
     }
 
@@ -81,10 +83,11 @@ public final class DeviceEditor {
         }
         var after = row.nextRevision();
         return ChangePlan.changed(
-                after,
-                violations.warnings(),
-                author.activityEntry(DEVICE, row.name(), "UpdatedDevice", description.toString()),
-                List.of(changes -> changes.put(after)));
+                        after,
+                        violations.warnings(),
+                        author.activityEntry(DEVICE, row.name(), "UpdatedDevice", description.toString()),
+                        List.of(changes -> changes.put(after)))
+                .previewing(ProposedRows.of(before, after));
     }
 
     public CompletableFuture<ChangeResult<DeviceRow>> delete(
@@ -98,10 +101,11 @@ public final class DeviceEditor {
                 return ChangePlan.stale(row.revision());
             }
             return ChangePlan.changed(
-                    row,
-                    List.of(),
-                    author.activityEntry(DEVICE, name, "DeletedDevice", "type: " + row.type()),
-                    List.of(changes -> changes.removeDevice(name)));
+                            row,
+                            List.of(),
+                            author.activityEntry(DEVICE, name, "DeletedDevice", "type: " + row.type()),
+                            List.of(changes -> changes.removeDevice(name)))
+                    .previewing(ProposedRows.of(row, row.unassigned()));
         });
     }
 

@@ -54,6 +54,14 @@ public final class SnapshotBuilder {
         this.localZone = localZone;
     }
 
+    /// A builder for another thread, which starts with what this one has converted.
+    public SnapshotBuilder fork() {
+        var fork = new SnapshotBuilder(localZone);
+        fork.converted = converted;
+        fork.verifiers.putAll(verifiers);
+        return fork;
+    }
+
     /// @param complete whether there are no other clusters
     public ConfigurationSnapshot build(
             List<ListenerSettings> declaredListeners, List<ClusterSettings> declaredClusters, boolean complete) {

@@ -41,6 +41,7 @@ final class ClusterMerger {
     private static final System.Logger LOG = System.getLogger(ClusterMerger.class.getName());
 
     private final UnaryOperator<ClusterSettings> openSecrets;
+    private boolean quiet;
     private Set<ClusterName> shadowed = Set.of();
     private Map<ClusterName, CachedSettings> previous = Map.of();
 
@@ -55,6 +56,14 @@ final class ClusterMerger {
     /// @param openSecrets decrypts the secrets of a stored cluster
     ClusterMerger(UnaryOperator<ClusterSettings> openSecrets) {
         this.openSecrets = openSecrets;
+    }
+
+    /// A merger for a preview, which starts with what this one has built, and logs nothing.
+    ClusterMerger fork() {
+        var fork = new ClusterMerger(openSecrets);
+        fork.previous = previous;
+        fork.quiet = true;
+        return fork;
     }
 
     ServedClusters merge(List<ClusterSettings> declared, StoreCopy copy) {
@@ -119,7 +128,7 @@ final class ClusterMerger {
                     declared.stream().filter(row.name()::equalsIgnoreCase).findFirst();
             if (declaredName.isPresent()) {
                 nowShadowed.add(row.name());
-                if (!shadowed.contains(row.name())) {
+                if (!quiet && !shadowed.contains(row.name())) {
                     LOG.log(
                             Level.WARNING,
                             "stored cluster {0} is ignored, as the configuration file declares {1}",

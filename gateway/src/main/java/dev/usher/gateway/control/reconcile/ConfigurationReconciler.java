@@ -67,6 +67,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private final Object publishLock = new Object();
 
     private Runnable lastPublication = () -> {};
+    private StoreCopy appliedCopy = StoreCopy.EMPTY;
     private volatile boolean storeLoaded;
 
     /// Whether the store must be read again although it did not change: the control channel rejected the
@@ -204,6 +205,16 @@ public final class ConfigurationReconciler implements AutoCloseable {
         }
     }
 
+    /// For the preview of a change. Blocks while a change of the store that is already known is applied.
+    public synchronized SnapshotDraft draft() {
+        if (storeComponents != null && storeComponents.copyCache().isOutdated()) {
+            reconcile();
+        }
+        synchronized (publishLock) {
+            return new SnapshotDraft(configuration, appliedCopy, merger.fork(), configBuilder.fork());
+        }
+    }
+
     /// Whether the store was read at least once; always true without a store.
     public boolean hasLoadedStore() {
         return storeLoaded;
@@ -282,6 +293,7 @@ public final class ConfigurationReconciler implements AutoCloseable {
     private void applyToTargets(@Nullable StoreCopy copy) {
         var served = ServedClusters.declared(configuration.clusters(), Set.of());
         if (copy != null) {
+            appliedCopy = copy;
             logRowProblems(copy.problems());
             served = merger.merge(configuration.clusters(), copy);
             warnOfRoutesToStoredTenants(served);

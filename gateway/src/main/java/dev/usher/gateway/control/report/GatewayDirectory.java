@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.report;
 
+import dev.usher.gateway.control.api.json.RecordDecoder;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.api.json.RecordEncoder.Flattened;
 import dev.usher.gateway.control.store.GatewayInstance;
@@ -67,7 +68,7 @@ public record GatewayDirectory(LocalGateway local) {
         return otherHeartbeats(rows, local.instance());
     }
 
-    static List<Heartbeat> otherHeartbeats(GatewayReportRows rows, GatewayInstance self) {
+    public static List<Heartbeat> otherHeartbeats(GatewayReportRows rows, GatewayInstance self) {
         var heartbeats = rows.heartbeats(LISTED_TIME);
         var newest = new HashMap<>(Map.of(self.name(), 0L));
         heartbeats.forEach(each -> newest.merge(each.gateway().name(), each.ageMillis(), Math::min));
@@ -81,6 +82,14 @@ public record GatewayDirectory(LocalGateway local) {
 
     public static boolean isRunning(Heartbeat heartbeat) {
         return heartbeat.ageMillis() < SILENCE_MAX.toMillis();
+    }
+
+    /// Whether the process has reported its orderly end.
+    public static boolean hasStopped(GatewayReportRows rows, GatewayInstance gateway) {
+        return rows.overview(gateway, OverviewParts.VERDICT)
+                .filter(row -> RecordDecoder.decode(row.content(), OverviewParts.VerdictPart.class)
+                        .stopped())
+                .isPresent();
     }
 
     private Entry entry(Heartbeat heartbeat, GatewayReportRows rows) {

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// One part that each gateway process stores of itself when it changes, for the others to read. *Confined to one
 /// thread,* except for [#ofOthers].
-final class SharedPart {
+public final class SharedPart {
     /// Heartbeats say whether a row is current; this only removes those of processes that are gone.
     private static final Duration KEPT_TIME = Duration.ofHours(1);
 
@@ -23,7 +23,7 @@ final class SharedPart {
     private String written = "";
     private long writtenNanos;
 
-    SharedPart(String name, Store store, GatewayInstance self, Ticker ticker) {
+    public SharedPart(String name, Store store, GatewayInstance self, Ticker ticker) {
         this.name = name;
         this.store = store;
         this.self = self;
@@ -31,7 +31,7 @@ final class SharedPart {
     }
 
     /// To be called periodically, as it does nothing during an earlier write. Empty content equals a missing row.
-    CompletableFuture<?> offer(String content) {
+    public CompletableFuture<?> offer(String content) {
         boolean refreshDue =
                 !content.isEmpty() && ticker.nanos() - writtenNanos >= GatewayReportWriter.REFRESH_INTERVAL.toNanos();
         if (write.isDone() && (write.isCompletedExceptionally() || refreshDue || !content.equals(written))) {

@@ -129,7 +129,7 @@ public final class StoreCopyFile {
         out.write(']');
     }
 
-    private static <T> void put(JsonObject json, RowFormat<T> format, List<T> rows) {
+    static <T> void put(JsonObject json, RowFormat<T> format, List<T> rows) {
         json.put(
                 format.table(),
                 new JsonArray(rows.stream()
@@ -139,7 +139,7 @@ public final class StoreCopyFile {
     }
 
     /// A gateway writes no row that it had to leave out, so such a row means damage.
-    private static <T> List<T> rows(JsonObject json, RowFormat<T> format, TolerantRowReader reader) {
+    static <T> List<T> rows(JsonObject json, RowFormat<T> format, TolerantRowReader reader) {
         return json.getJsonArray(format.table()).stream()
                 .map(row -> reader.read(format, ((JsonObject) row)::getValue).orElseThrow())
                 .toList();

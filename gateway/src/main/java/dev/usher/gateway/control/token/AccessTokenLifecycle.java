@@ -9,6 +9,7 @@ import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ActivityLogEntry;
+import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.TokenRow;
@@ -166,10 +167,11 @@ public record AccessTokenLifecycle(
             var description = "rotated token " + describe(next) + "; old token: " + old.name() + " (" + old.id()
                     + "), until " + Instant.ofEpochMilli(old.endEpochMillis());
             return ChangePlan.changed(
-                    new RotatedToken(new CreatedToken(next, dryRun ? null : value, dryRun), old),
-                    List.of(),
-                    entry(author, cluster, description),
-                    List.of(changes -> changes.put(old), changes -> changes.put(next)));
+                            new RotatedToken(new CreatedToken(next, dryRun ? null : value, dryRun), old),
+                            List.of(),
+                            entry(author, cluster, description),
+                            List.of(changes -> changes.put(old), changes -> changes.put(next)))
+                    .previewing(ProposedRows.of(old));
         });
     }
 
@@ -214,10 +216,11 @@ public record AccessTokenLifecycle(
         Difference.between(TokenChange.KEYS, TokenChange.of(before), TokenChange.of(after))
                 .forEach(each -> description.addChange(each.key(), each.before(), each.after()));
         return ChangePlan.changed(
-                after,
-                List.of(),
-                entry(author, before.cluster(), description.toString()),
-                List.of(changes -> changes.put(after)));
+                        after,
+                        List.of(),
+                        entry(author, before.cluster(), description.toString()),
+                        List.of(changes -> changes.put(after)))
+                .previewing(ProposedRows.of(after));
     }
 
     private static <T> ChangePlan<T> declaredInFile(ClusterName cluster) {
@@ -245,10 +248,11 @@ public record AccessTokenLifecycle(
                     .map(TokenRow::id)
                     .filter(other -> !other.equals(row.id()));
             return ChangePlan.changed(
-                    revoked,
-                    List.of(),
-                    entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
-                    List.of(changes -> twin.ifPresent(changes::removeToken), changes -> changes.put(revoked)));
+                            revoked,
+                            List.of(),
+                            entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
+                            List.of(changes -> twin.ifPresent(changes::removeToken), changes -> changes.put(revoked)))
+                    .previewing(ProposedRows.of(revoked));
         });
     }
 

@@ -8,8 +8,19 @@ import org.jspecify.annotations.Nullable;
 /// A routed exchange that passed the cluster's allow-list and token check.
 ///
 /// @param token the token that the client sent; null where none is required
+/// @param unchecked null unless the client has sent a token where none is required
 public record AuthenticatedExchange(
-        RoutedExchange routed, @Nullable Token token) {
+        RoutedExchange routed,
+        @Nullable Token token,
+        @Nullable UncheckedTokens unchecked) {
+    public AuthenticatedExchange(RoutedExchange routed, @Nullable Token token) {
+        this(routed, token, null);
+    }
+
+    /// The same exchange at another service of its route.
+    public AuthenticatedExchange at(RoutedExchange other) {
+        return new AuthenticatedExchange(other, token, unchecked);
+    }
 
     public @Nullable TokenName tokenName() {
         return token == null ? null : token.name();

@@ -1,9 +1,11 @@
 package dev.usher.gateway.data.count;
 
+import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.DetectedFraming;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.verdict.ListenerFigures;
@@ -64,6 +66,12 @@ public final class DeviceAccount {
         sightings.note();
         this.bytes.add(bytes);
         this.messages.add(messages);
+    }
+
+    void onServed(RoutedExchange routed, @Nullable Token token) {
+        if (table != null && hasData()) {
+            table.admissions.onDeviceServed(this, routed, token);
+        }
     }
 
     private synchronized void recordTime(long nowNanos) {

@@ -98,8 +98,9 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies) {
 
     private void onServed(CountedRequest request, int count, long bytes) {
         tallies.of(meters.counts).onServed(request.source(), request.token(), count, bytes);
-        if (bytes > 0) {
-            meters.counts.senders.onAgentServed(request.source());
+        var admission = request.admission();
+        if (admission != null) {
+            meters.counts.senders.onAgentServed(admission, count, bytes > 0);
         }
     }
 

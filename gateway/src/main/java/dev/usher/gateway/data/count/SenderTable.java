@@ -2,6 +2,7 @@ package dev.usher.gateway.data.count;
 
 import dev.usher.foundation.time.SteadyClock;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.DeviceStatus;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +31,11 @@ public final class SenderTable {
     static final int AGENTS_MAX = 16_384;
 
     private static final long GONE_NANOS = TimeUnit.DAYS.toNanos(7);
-    private static final long KNOWN_NANOS = TimeUnit.DAYS.toNanos(1);
+    private static final long KNOWN_NANOS = Admissions.KEPT_NANOS;
     private static final long KNOWN_NANOS_IF_FULL = TimeUnit.MINUTES.toNanos(1);
 
     final FailedUploaders failedUploaders = new FailedUploaders();
+    final Admissions admissions;
 
     private final ListenerName listener;
     private final int accountsMax;
@@ -61,6 +64,7 @@ public final class SenderTable {
     public SenderTable(ListenerName listener, int accountsMax, Ticker ticker) {
         this.listener = listener;
         this.accountsMax = accountsMax;
+        this.admissions = new Admissions(accountsMax + AGENTS_MAX);
         this.ticker = ticker;
         this.wallClock = new SteadyClock(ticker);
     }
@@ -72,6 +76,7 @@ public final class SenderTable {
         if (account == null) {
             if (accounts >= accountsMax && !makeRoom()) {
                 notTracked.increment();
+                admissions.onOverflow();
                 return DeviceAccount.NOT_TRACKED;
             }
             account = new DeviceAccount(this, source);
@@ -114,18 +119,33 @@ public final class SenderTable {
 
     private void remove(DeviceAccount account) {
         entries.remove(account.source);
+        admissions.onRemoved(account.sightings);
         accounts--;
     }
 
-    void onAgentServed(IpAddress source) {
+    /// @param hasData false for a request without a body, which alone does not make its address a known one
+    void onAgentServed(AuthenticatedExchange exchange, int requests, boolean hasData) {
+        var source = exchange.routed().source();
         var entry = entries.get(source);
-        if (entry != null) {
-            entry.sightings.note();
-        } else if (entries.size() < AGENTS_MAX) {
+        if (entry == null && hasData && entries.size() < AGENTS_MAX) {
             var sightings = new Sightings();
             sightings.note();
-            entries.putIfAbsent(source, new Entry(sightings, null));
+            entry = entries.computeIfAbsent(source, _ -> new Entry(sightings, null));
+        } else if (entry != null && hasData) {
+            entry.sightings.note();
         }
+        admissions.onAgentServed(entry == null ? null : entry.sightings, exchange, requests);
+    }
+
+    /// Visits all senders, so it is not for an event loop.
+    public List<RememberedSender> remembered() {
+        return admissions.read(
+                read().devices().stream().collect(Collectors.toMap(DeviceStatus::source, DeviceStatus::rate)));
+    }
+
+    /// Whether [#remembered] lacks a sender of the last day, as there was no room for it.
+    public boolean hasOverflowed() {
+        return admissions.hasOverflowed();
     }
 
     /// Notes that `source` is not silent although no data was taken from it, and returns whether it is known.
@@ -142,11 +162,16 @@ public final class SenderTable {
     public void endStep(long epochMillis) {
         long steadyMillis = epochMillis - wallClock.steppedMillis();
         clockNanos += ListenerFigures.STEP.toNanos();
+        admissions.endStep(clockNanos);
         boolean full = entries.size() >= AGENTS_MAX;
         entries.values().removeIf(each -> {
             boolean makesRoom = full && each.account == null && !each.sightings.isSteady();
             each.sightings.endStep(clockNanos, steadyMillis, makesRoom ? KNOWN_NANOS_IF_FULL : KNOWN_NANOS);
-            return each.account == null && !each.sightings.isKnown();
+            boolean gone = each.account == null && !each.sightings.isKnown();
+            if (gone) {
+                admissions.onRemoved(each.sightings);
+            }
+            return gone;
         });
     }
 

@@ -15,6 +15,9 @@ final class Sightings {
     /// An address sends steadily once it was seen in so many steps.
     private static final int STEADY_STEPS = 4;
 
+    /// How the address is usually admitted, which spares [Admissions] a look-up.
+    volatile @Nullable Admission admission;
+
     /// An event loop's handover at the end of the step publishes it. A fence for each would stall the look-ups.
     private boolean seen;
 

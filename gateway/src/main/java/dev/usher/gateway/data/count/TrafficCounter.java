@@ -46,6 +46,7 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         from.account().add(bytes, messages, nowNanos);
         if (!listener.isOfCopy()) {
             tally().onServed(from.source(), from.token(), messages, bytes);
+            from.account().onServed(route.routed(), from.token());
         }
     }
 

@@ -54,9 +54,7 @@ public final class FallbackRouter {
         boolean used = bound == null
                 ? usesFallback(new Services(routed.target().first(), fallback), exchange.sender())
                 : bound.fallbackFrom() != null;
-        return used
-                ? new AuthenticatedExchange(routed.toFallback(cluster.cluster(), fallback.service()), exchange.token())
-                : exchange;
+        return used ? exchange.at(routed.toFallback(cluster.cluster(), fallback.service())) : exchange;
     }
 
     /// The same request at the other service of its route, if that has failed and a trial is due; else null.
@@ -71,7 +69,7 @@ public final class FallbackRouter {
             return null;
         }
         var trial = atFallback ? routed.toFirst() : forRetry(routed);
-        return trial == null ? null : new AuthenticatedExchange(trial, exchange.token());
+        return trial == null ? null : exchange.at(trial);
     }
 
     /// Records what a request has shown. Requests whose token is waived do not count: anybody can send them, and they

@@ -12,6 +12,8 @@ import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.exchange.StageResult.Passed;
 import dev.usher.gateway.core.exchange.StageResult.Rejected;
+import dev.usher.gateway.core.exchange.UncheckedTokens;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -31,14 +33,15 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether an HTTP request, a TCP connection or a UDP source is allowed, and whether it still is later. It has
-/// the only copy of the order of the stages, and `explain` asks it too. *Confined to one event loop.*
-public final class Authoriser implements RequestAuthoriser {
+/// Decides whether an HTTP request, a TCP connection or a UDP source is allowed, and whether it still is later. It runs
+/// the [AccessStages] with the state of its event loop, and `explain` asks it too. *Confined to one event loop.*
+public final class Authoriser extends AccessStages implements RequestAuthoriser {
 
     private static final IpAllowList NO_PROXIES = IpAllowList.of(List.of());
 
@@ -46,17 +49,17 @@ public final class Authoriser implements RequestAuthoriser {
     private final EventLoopState state;
     private final ProcessCondition condition;
     private final @Nullable AdmittedConnection connection;
-    private final boolean isHttp;
+
     private @Nullable ConnectionJwts jwts;
 
     /// @param connection null for datagrams and hypothetical exchanges, which have no certificate and no proxy, and
     ///     count against no limit for requests
     public Authoriser(ListenerContext listener, EventLoopState state, @Nullable AdmittedConnection connection) {
+        super(listener.isHttp());
         this.listener = listener;
         this.state = state;
         this.condition = state.condition;
         this.connection = connection;
-        this.isHttp = listener.isHttp();
     }
 
     /// Decides on a new exchange. As the token comes last, `TOKEN_MISSING` means that only a token is needed.
@@ -78,7 +81,9 @@ public final class Authoriser implements RequestAuthoriser {
             return new Rejected<>(RejectionCause.LISTENER_CHANGED);
         }
         var result = runStages(policy, source, request, token, null);
-        if (connection != null && result instanceof Passed(AuthenticatedExchange(var _, var used)) && used != null) {
+        if (connection != null
+                && result instanceof Passed(AuthenticatedExchange(var _, var used, var _))
+                && used != null) {
             state.tokenUsage.recordUse(used);
         }
         if (result instanceof Rejected<?> rejected
@@ -93,34 +98,24 @@ public final class Authoriser implements RequestAuthoriser {
         return result;
     }
 
-    /// The order of the stages: client certificate, route, the first cluster's allow-list and tokens, fallback.
-    ///
-    /// @param bound the route of an exchange that is in flight and cannot change its Director; else null
-    private StageResult<AuthenticatedExchange> runStages(
-            ListenerPolicy policy,
-            IpAddress source,
-            RoutableRequest request,
-            PresentedToken token,
-            @Nullable RoutedExchange bound) {
-        var snapshot = state.clusters.appliedSnapshot();
-        long nowMillis = listener.ticker.epochMillis();
-        if (hasInvalidCertificate(policy, nowMillis)) {
-            return new Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
-        }
-        return switch (RouteStage.route(
-                snapshot, policy, connection == null ? source : connection.peer(), source, request)) {
-            case Rejected(var cause, var routed, var _, var _) -> new Rejected<>(cause, routed);
-            case Passed(var first) -> {
-                var result = checkAccess(first, token, nowMillis);
-                if (first.target().fallback() != null && result instanceof Passed(var passed)) {
-                    result = new Passed<>(state.fallbacks.apply(passed, bound));
-                }
-                if (result instanceof Passed(var passed) && passed.routed().mayLeavePrefix(request)) {
-                    yield new Rejected<>(RejectionCause.BAD_REQUEST, passed.routed(), passed.token());
-                }
-                yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
-            }
-        };
+    @Override
+    ConfigurationSnapshot snapshot() {
+        return state.clusters.appliedSnapshot();
+    }
+
+    @Override
+    long nowMillis() {
+        return listener.ticker.epochMillis();
+    }
+
+    @Override
+    IpAddress peerOf(IpAddress source) {
+        return connection == null ? source : connection.peer();
+    }
+
+    @Override
+    AuthenticatedExchange applyFallback(AuthenticatedExchange exchange, @Nullable RoutedExchange bound) {
+        return state.fallbacks.apply(exchange, bound);
     }
 
     /// The present route of spooled messages, which passed the other stages when they arrived; null if there is none.
@@ -129,12 +124,8 @@ public final class Authoriser implements RequestAuthoriser {
         return RouteStage.route(snapshot, policy, source, source, name) instanceof Passed(var routed) ? routed : null;
     }
 
-    private StageResult<AuthenticatedExchange> checkAccess(RoutedExchange routed, PresentedToken token, long now) {
-        var denied = AclStage.checkClusterAccess(routed);
-        return denied == null ? authenticate(routed, token, now) : new Rejected<>(denied, routed);
-    }
-
-    private StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
+    @Override
+    StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now) {
         return switch (token) {
             case PresentedToken.Value sent -> authenticateSent(routed, sent, now);
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
@@ -148,6 +139,9 @@ public final class Authoriser implements RequestAuthoriser {
         Rejected<AuthenticatedExchange> ofJwt = null;
         do {
             result = state.tokenStage.authenticate(routed, sent.bytes(), sent.start(), sent.length(), now);
+            if (sent.length() > 0 && result instanceof Passed(var passed) && passed.token() == null) {
+                return new Passed<>(new AuthenticatedExchange(routed, null, digestsOf(sent)));
+            }
             if (!(result instanceof Rejected<?> unknown && unknown.cause() == RejectionCause.TOKEN_UNKNOWN)) {
                 return result;
             }
@@ -166,6 +160,19 @@ public final class Authoriser implements RequestAuthoriser {
             }
         } while (sent.advance());
         return ofJwt == null ? result : ofJwt;
+    }
+
+    private UncheckedTokens digestsOf(PresentedToken.Value sent) {
+        var digests = new ArrayList<TokenDigest>(1);
+        boolean hasJwt = false;
+        do {
+            hasJwt |= ConnectionJwts.looksLikeJwt(sent.bytes(), sent.start(), sent.length());
+            var digest = state.tokenStage.digestOf(sent.bytes(), sent.start(), sent.length());
+            if (digest != null) {
+                digests.add(digest);
+            }
+        } while (sent.advance());
+        return new UncheckedTokens(digests, hasJwt);
     }
 
     @Override
@@ -239,8 +246,8 @@ public final class Authoriser implements RequestAuthoriser {
                         || (cluster != null && !cluster.issuers().isEmpty()));
         var shown = keepsToken ? new PresentedToken.Known(token) : presented;
         return switch (runStages(policy, source, request, shown, movable ? null : before)) {
-            case Passed(AuthenticatedExchange(var routed, var newToken)) ->
-                new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken));
+            case Passed(AuthenticatedExchange(var routed, var newToken, var unchecked)) ->
+                new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken, unchecked));
             case Rejected(var cause, var routed, var _, var _)
             when (cause == RejectionCause.TOKEN_UNKNOWN || cause == RejectionCause.TOKEN_REVOKED)
                     && token != null
@@ -267,7 +274,7 @@ public final class Authoriser implements RequestAuthoriser {
         boolean admitted = currentOrLast(before.cluster()).enabled()
                 && access.cluster().enabled()
                 && checkAccess(access, new PresentedToken.Known(token), listener.ticker.epochMillis())
-                        instanceof Passed(AuthenticatedExchange(var _, var current))
+                        instanceof Passed(AuthenticatedExchange(var _, var current, var _))
                 && (token == null || current == null || token.attributes().equals(current.attributes()));
         return admitted ? state.drains.timeout() : Duration.ZERO;
     }
@@ -283,7 +290,7 @@ public final class Authoriser implements RequestAuthoriser {
         if (routed == null) {
             return null;
         }
-        var atFallback = new AuthenticatedExchange(routed, exchange.token());
+        var atFallback = exchange.at(routed);
         return canSetHeaders(atFallback) ? atFallback : null;
     }
 
@@ -346,7 +353,8 @@ public final class Authoriser implements RequestAuthoriser {
         return connection != null && connection.hasUnlistedProxy();
     }
 
-    private boolean hasInvalidCertificate(ListenerPolicy policy, long nowMillis) {
+    @Override
+    boolean hasInvalidCertificate(ListenerPolicy policy, long nowMillis) {
         return connection != null && listener.certificateProblem(connection.certificate(), policy, nowMillis) != null;
     }
 }

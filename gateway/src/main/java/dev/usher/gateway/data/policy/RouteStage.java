@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.policy;
 
 import dev.usher.gateway.core.config.listener.RouteMatch;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.IngestRequests;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RememberedRequest;
 import dev.usher.gateway.core.exchange.RoutableRequest;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
@@ -66,24 +68,27 @@ public final class RouteStage {
     private static int firstMatch(ListenerPolicy listener, IpAddress source, RoutableRequest request) {
         var routes = listener.routes();
         for (int i = 0; i < routes.size(); i++) {
-            var match = routes.get(i).match();
-            var stripped = routes.get(i).strippedPrefix();
-            if (matches(match, request)
-                    && sourceMatches(match, listener, source)
-                    && (stripped == null || request.lengthOfSegments(stripped) >= 0)) {
+            var route = routes.get(i);
+            if (sourceMatches(route.match(), listener, source) && matches(route, request)) {
                 return i;
             }
         }
         return -1;
     }
 
-    private static boolean matches(RouteMatch match, RoutableRequest request) {
+    private static boolean matches(RoutingRule route, RoutableRequest request) {
+        if (request instanceof RememberedRequest remembered) {
+            return remembered.matches(route);
+        }
+        var match = route.match();
+        var stripped = route.strippedPrefix();
         var prefix = match.pathPrefix();
         return (prefix == null || request.pathStartsWith(prefix))
                 && (match.ingest().isEmpty() || IngestRequests.matches(request, match.ingest(), prefix))
                 && methodMatches(match.methods(), request)
                 && hostMatches(match.host(), request)
-                && headersMatch(match.headers(), request);
+                && headersMatch(match.headers(), request)
+                && (stripped == null || request.lengthOfSegments(stripped) >= 0);
     }
 
     private static boolean sourceMatches(RouteMatch match, ListenerPolicy listener, IpAddress source) {

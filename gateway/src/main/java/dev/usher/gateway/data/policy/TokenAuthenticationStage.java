@@ -161,13 +161,26 @@ public final class TokenAuthenticationStage {
         return token != null ? token : tokens.revoked().find(first, second, third, fourth);
     }
 
-    private @Nullable Token hashAndFind(RoutedExchange routed, byte[] bytes, int offset, int length) {
+    /// Null if the credential is too long for a token.
+    public @Nullable TokenDigest digestOf(byte[] bytes, int offset, int length) {
+        if (length > CREDENTIAL_BYTES_MAX) {
+            return null;
+        }
+        hash(bytes, offset, length);
+        return TokenDigest.of(digest);
+    }
+
+    private void hash(byte[] bytes, int offset, int length) {
         sha256.update(bytes, offset, length);
         try {
             sha256.digest(digest, 0, DIGEST_BYTES);
         } catch (DigestException impossible) {
             throw new IllegalStateException(impossible);
         }
+    }
+
+    private @Nullable Token hashAndFind(RoutedExchange routed, byte[] bytes, int offset, int length) {
+        hash(bytes, offset, length);
         return find(
                 routed,
                 (long) LONG_VIEW.get(digest, 0),

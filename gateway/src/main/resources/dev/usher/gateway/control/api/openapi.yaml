@@ -2033,6 +2033,36 @@ components:
       properties:
         dry_run: {const: true}
         changed: {type: boolean}
+        lockout: {$ref: "#/components/schemas/Lockout"}
+    Lockout:
+      description: Whom the change would lock out, at all gateways. Only a dry run of a change that can refuse senders has it
+      type: object
+      readOnly: true
+      required: [count, recent_count, complete, since, gateways, unanswered_gateways, detail, notes]
+      properties:
+        count: {type: integer, description: "Remembered senders that are admitted now and would be refused. A sender is an address with a token, or none, at a listener"}
+        recent_count: {type: integer, description: Those of them that were served in the last minute}
+        complete: {type: boolean, description: "False if a gateway did not answer, or could not judge or remember some senders. A count of 0 then means unknown"}
+        since: {type: [string, "null"], format: date-time, description: When the shortest memory of a gateway begins; null if all remember a whole day}
+        gateways: {type: array, items: {type: string}, description: Those that answered}
+        unanswered_gateways: {type: array, items: {type: string}}
+        detail: {type: string}
+        notes: {type: array, items: {type: string}, description: A sentence for each thing that is not known}
+        senders:
+          description: The 500 busiest; absent without DEVICE_READ
+          type: array
+          items:
+            type: object
+            required: [address, listener, token, rate, unit, idle_seconds, cause, device]
+            properties:
+              address: {type: string}
+              listener: {type: string}
+              token: {type: [string, "null"], description: Its name; null also without CLUSTER_READ}
+              rate: {type: number, description: In its unit a second}
+              unit: {enum: [requests, messages, bytes]}
+              idle_seconds: {type: integer}
+              cause: {type: string}
+              device: {type: [string, "null"]}
     Status:
       type: object
       required: [name, version, started_at, uptime_seconds, ready, checks, clusters, directors_up, directors_down]
@@ -2410,6 +2440,7 @@ components:
       properties:
         dry_run: {type: boolean, readOnly: true}
         changed: {type: boolean, readOnly: true}
+        lockout: {$ref: "#/components/schemas/Lockout"}
         warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}, readOnly: true}
         # keys of cluster.access.restriction
     Access:

@@ -11,6 +11,7 @@ import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.growth.GrowthEditor;
+import dev.usher.gateway.control.lockout.SamplePreviews;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.InternalStateTransaction;
@@ -123,6 +124,7 @@ public final class StoredTestEstate implements AutoCloseable {
                 new TokenRevocationAwaiter(store, GATEWAY_NAME, ticker, timers, Duration.ofSeconds(5)),
                 new TokenUseRecorder(store, copyCache, new NoTraffic(), ticker),
                 new TokenConnectionCounts(store, GATEWAY_NAME, false, new NoTraffic()),
+                SamplePreviews::withoutSenders,
                 "");
     }
 

@@ -3,9 +3,17 @@ package dev.usher.gateway.data.count;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.UncheckedTokens;
+import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.verdict.ListenerFigures;
 import dev.usher.gateway.core.verdict.SampleFigures;
 import dev.usher.gateway.core.verdict.SilentSender;
+import dev.usher.gateway.testkit.SampleExchanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SenderTableTest {
     private static final IpAddress STEADY = IpAddress.v4(1);
+    private static final Cluster CLUSTER = SampleExchanges.cluster("main", true, null);
+    private static final ListenerPolicy POLICY = SampleExchanges.listener(
+            ListenerSettings.TokenRequirement.AS_CLUSTER, null, SampleExchanges.route(null, null, "main"));
 
     private final FakeTicker time = new FakeTicker();
     private final SenderTable senders = new SenderTable(SampleFigures.LISTENER, 100, time);
@@ -22,7 +33,7 @@ class SenderTableTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void aSteadySenderIsSilentAfterThreeOfItsGapsAndAOneOffNever(int gap) {
-        senders.onAgentServed(IpAddress.v4(2));
+        sendAsAgent(IpAddress.v4(2));
         sendSteadily(gap);
 
         pass(2 * gap);
@@ -46,6 +57,36 @@ class SenderTableTest {
     }
 
     @Test
+    void anAgentIsRememberedForADayAndItsRateForAMinute() {
+        sendSteadily(5);
+        assertThat(senders.remembered()).map(each -> each.rate().messages()).containsExactly(0.1);
+
+        pass((int) Duration.ofDays(1).dividedBy(ListenerFigures.STEP) - 5);
+        assertThat(senders.remembered()).map(each -> each.rate().messages()).containsExactly(0.0);
+
+        pass(1);
+        assertThat(senders.remembered()).isEmpty();
+        assertThat(senders.hasOverflowed()).isFalse();
+    }
+
+    @Test
+    void anAddressWithEverNewCredentialsReachesALimitAndHidesNoOther() {
+        var routed = SampleExchanges.routed(POLICY, CLUSTER, IpAddress.v4(2));
+        for (int i = 0; i < 20_000; i++) {
+            var offered = new UncheckedTokens(List.of(new TokenDigest(i, 0, 0, 0)), false);
+            senders.onAgentServed(new AuthenticatedExchange(routed, null, offered), 1, true);
+        }
+
+        sendAsAgent(STEADY);
+
+        assertThat(senders.remembered())
+                .map(RememberedSender::source)
+                .hasSize(100 + SenderTable.AGENTS_MAX + 1)
+                .contains(STEADY);
+        assertThat(senders.hasOverflowed()).isTrue();
+    }
+
+    @Test
     void agentsAreNoDevices() {
         sendSteadily(1);
 
@@ -56,11 +97,11 @@ class SenderTableTest {
     void aFullTableMakesRoomForNewAgentsAndKeepsTheSteadyOnes() {
         var newcomer = IpAddress.v4(SenderTable.AGENTS_MAX + 1);
         sendSteadily(1);
-        IntStream.rangeClosed(2, 100_000).forEach(i -> senders.onAgentServed(IpAddress.v4(i)));
+        IntStream.rangeClosed(2, 100_000).forEach(i -> sendAsAgent(IpAddress.v4(i)));
         assertThat(senders.onSeen(newcomer)).isFalse();
 
         pass(31);
-        senders.onAgentServed(newcomer);
+        sendAsAgent(newcomer);
 
         assertThat(List.of(STEADY, newcomer, IpAddress.v4(2)))
                 .map(senders::onSeen)
@@ -94,6 +135,11 @@ class SenderTableTest {
         assertThat(senders.silent()).map(SilentSender::lastSeenEpochMillis).containsExactly(3_600_000L);
     }
 
+    private void sendAsAgent(IpAddress source) {
+        senders.onAgentServed(
+                new AuthenticatedExchange(SampleExchanges.routed(POLICY, CLUSTER, source), null), 1, true);
+    }
+
     private void sendAsDevice(int address) {
         var account = senders.acquire(IpAddress.v4(address));
         account.add(100, 1, 0);
@@ -102,7 +148,7 @@ class SenderTableTest {
 
     private void sendSteadily(int gap) {
         for (int i = 0; i < 4; i++) {
-            senders.onAgentServed(STEADY);
+            sendAsAgent(STEADY);
             pass(gap);
         }
     }

@@ -24,7 +24,7 @@ public final class ChangeResponseMapper {
             Function<ApiRequest, ProblemException> notFound,
             Function<T, JsonResponse> success) {
         return switch (result) {
-            case ChangeResult.Done<T>(var value, var changed, var warnings) -> {
+            case ChangeResult.Done<T>(var value, var changed, var warnings, var _) -> {
                 var response = request.dryRun() ? success.apply(value).asDryRun(changed) : success.apply(value);
                 yield response.body().isEmpty() || warnings.isEmpty()
                         ? response

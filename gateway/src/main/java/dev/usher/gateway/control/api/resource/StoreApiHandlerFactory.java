@@ -8,6 +8,8 @@ import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.operation.ChangeResponseMapper;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.lockout.LockoutPreview;
+import dev.usher.gateway.control.store.ProposedRows;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
@@ -41,8 +43,23 @@ public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies
             }
             return Future.fromCompletionStage(change.begin(store(), request), vertx.getOrCreateContext())
                     .compose(result -> ApiOperation.onWorker(
-                            vertx, () -> ChangeResponseMapper.toResponse(request, result, notFound, success)));
+                                    vertx, () -> ChangeResponseMapper.toResponse(request, result, notFound, success))
+                            .compose(response -> withLockout(request, result, response)));
         };
+    }
+
+    /// Adds to a dry run whom its change would lock out. No worker waits for that.
+    private Future<ApiResponse> withLockout(ApiRequest request, ChangeResult<?> result, ApiResponse response) {
+        record Previewed(LockoutPreview lockout) {}
+        if (request.dryRun()
+                && result instanceof ChangeResult.Done<?> done
+                && !done.rows().equals(ProposedRows.NONE)
+                && response instanceof JsonResponse json) {
+            return Future.fromCompletionStage(store().lockouts().apply(done.rows()), vertx.getOrCreateContext())
+                    .map(preview -> json.with(
+                            new Previewed(preview.visibleWith(request.user().permissions()))));
+        }
+        return Future.succeededFuture(response);
     }
 
     /// Builds a handler that reads the store for each request, not its copy.

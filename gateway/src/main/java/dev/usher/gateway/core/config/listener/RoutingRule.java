@@ -13,6 +13,7 @@ import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// One entry of a listener's routing table: leads the requests that it matches to a cluster's service.
@@ -66,6 +67,29 @@ public record RoutingRule(
     /// The prefix that Directors do not get; null if they get the whole path.
     public @Nullable String strippedPrefix() {
         return stripsPrefix ? match.pathPrefix() : null;
+    }
+
+    /// Whether every request that matches `other` surely matches this route too, if sources are left aside.
+    public boolean matchesAllRequestsOf(RoutingRule other) {
+        var theirs = other.match;
+        return (match.host() == null || match.host().equals(theirs.host()))
+                && theirs.headers().containsAll(match.headers())
+                && includes(match.methods(), theirs.methods())
+                && includes(match.ingest(), theirs.ingest())
+                && includesPathsOf(other);
+    }
+
+    /// An empty list stands for all values.
+    private static <T> boolean includes(List<T> own, List<T> others) {
+        return own.isEmpty() || (!others.isEmpty() && own.containsAll(others));
+    }
+
+    private boolean includesPathsOf(RoutingRule other) {
+        var prefix = Objects.requireNonNullElse(match.pathPrefix(), "");
+        var theirs = Objects.requireNonNullElse(other.match.pathPrefix(), "");
+        return stripsPrefix || !match.ingest().isEmpty()
+                ? prefix.equals(theirs) && (!stripsPrefix || other.stripsPrefix)
+                : theirs.startsWith(prefix);
     }
 
     public ClusterName cluster() {

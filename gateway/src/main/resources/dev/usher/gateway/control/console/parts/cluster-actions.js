@@ -8,6 +8,7 @@ import { checkbox, field } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { askToGrow } from './growth.js';
+import { dryRun, pendingLockout } from './lockout.js';
 import { confirmDeletion, warningsOf } from './object-dialog.js';
 import { addAction } from './pool.js';
 import { askToDowngrade } from './rollout.js';
@@ -54,7 +55,8 @@ async function enable(name) {
   toast(`${name} is enabled`);
 }
 
-const askToDisable = ({ name, directors }) =>
+function askToDisable({ name, directors }) {
+  const preview = pendingLockout(dryRun('POST', `/clusters/${name}/disable`));
   openDialog({
     title: `Disable ${name}?`,
     body: () => html`
@@ -63,6 +65,7 @@ const askToDisable = ({ name, directors }) =>
         told to try again later. New messages of Devices are refused and not spooled, so they never arrive.
         Enabling the cluster restores the state of each Director.
       </p>
+      ${preview()}
     `,
     confirm: `Disable ${name}`,
     async run() {
@@ -70,6 +73,7 @@ const askToDisable = ({ name, directors }) =>
       toast(`${name} is disabled`, { label: 'Enable again', run: () => enable(name) });
     },
   });
+}
 
 const askToRebalance = (name) =>
   openDialog({

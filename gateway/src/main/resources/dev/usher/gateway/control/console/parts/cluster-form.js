@@ -6,6 +6,7 @@ import { redraw, reload } from '../page.js';
 import { button, notice, table } from '../ui/elements.js';
 import { Form, isWithin, onSubmit, otherErrors, submitButton } from '../ui/form.js';
 import { toast } from '../ui/overlays.js';
+import { confirmLockout, dryRun } from './lockout.js';
 import { warningsOf } from './object-dialog.js';
 import { askToDowngrade } from './rollout.js';
 
@@ -70,25 +71,17 @@ export class ClusterForm extends Form {
     const timer = setTimeout(async () => {
       if (!this.edited('/update')) return;
       // Mistakes are shown when the user saves.
-      const planned = await this.#plannedRollout({ update: this.write(this, this.#base.cluster).update }).catch(() => {});
+      const answer = await this.#dryRun({ update: this.write(this, this.#base.cluster).update }).catch(() => {});
       if (timer !== this.#previewTimer || !this.edited('/update')) return;
-      this.#preview = planned;
+      this.#preview = answer?.planned_rollout;
       redraw();
     }, TYPING_PAUSE_MS);
     this.#previewTimer = timer;
   }
 
-  /** @param {{update?: object | null}} body of the PATCH request */
-  async #plannedRollout(body) {
-    if (!body.update) return undefined;
-    const options = { body, revision: this.#base.cluster.revision, query: { dry_run: true } };
-    try {
-      return (await send('PATCH', `/clusters/${this.name}`, options)).planned_rollout;
-    } catch (error) {
-      // Saving is then refused too, and shows the conflict.
-      if (error.status === 412) return undefined;
-      throw error;
-    }
+  /** @param {object} body of the PATCH request */
+  #dryRun(body) {
+    return dryRun('PATCH', `/clusters/${this.name}`, { body, revision: this.#base.cluster.revision });
   }
 
   /** The form with the `fields()` in it, for what `load` has returned. */
@@ -153,9 +146,11 @@ export class ClusterForm extends Form {
     const base = this.#base;
     const body = this.write(this, base.cluster);
     const sent = { ...this.values };
-    const planned = await this.#plannedRollout(body);
+    const { planned_rollout: planned, lockout } = await this.#dryRun(body);
     const store = () => this.#store(base, body, sent, planned);
-    return planned?.downgrade ? askToDowngrade(this.name, planned, () => this.submit(store)) : store();
+    // After a question, the submission that has asked it is over.
+    const save = () => (this.busy ? store() : this.submit(store));
+    return confirmLockout(lockout, () => (planned?.downgrade ? askToDowngrade(this.name, planned, save) : save()));
   }
 
   /**

@@ -4,6 +4,7 @@ import { html, nothing } from '../lit.js';
 import { button, muted, notice, setting, table } from '../ui/elements.js';
 import { field } from '../ui/form.js';
 import { openDialog, toast } from '../ui/overlays.js';
+import { confirmLockout, dryRun, pendingLockout } from './lockout.js';
 import { warningsOf } from './object-dialog.js';
 import { lines } from './token-dialogs.js';
 import { readAttributes } from './typed-tokens.js';
@@ -137,13 +138,15 @@ function askForIssuer(cluster, name) {
       ${field(form, `${at}bytes_per_second`, 'Bytes a second', { hint: 'Optional. For each subject, such as 10MiB' })}
     `,
     confirm: before ? 'Save' : 'Add issuer',
-    run(/** @type {Form} */ form) {
+    async run(/** @type {Form} */ form) {
       const typed = {
         ...Object.fromEntries(TEXTS.map((key) => [key, form.text(at + key)])),
         subjects: lines(form, `${at}subjects`),
         attributes: typedAttributes(form, before),
       };
-      return save(cluster, [...issuers.slice(0, index), typed, ...issuers.slice(index + 1)]);
+      const next = [...issuers.slice(0, index), typed, ...issuers.slice(index + 1)];
+      const { lockout } = await patch(dryRun, cluster, next);
+      return confirmLockout(lockout, () => save(cluster, next));
     },
   });
 }
@@ -169,9 +172,10 @@ function typedAttributes(form, before) {
  */
 function askToRemove(cluster, name) {
   const others = cluster.access.tokens.issuers.filter((each) => each.name !== name);
+  const preview = pendingLockout(patch(dryRun, cluster, others));
   openDialog({
     title: `Remove issuer ${name}?`,
-    body: () => html`<p>Its JWTs are refused from now on, and their open streams end.</p>`,
+    body: () => html`<p>Its JWTs are refused from now on, and their open streams end.</p>${preview()}`,
     confirm: `Remove ${name}`,
     danger: true,
     run: () => save(cluster, others),
@@ -181,14 +185,24 @@ function askToRemove(cluster, name) {
 /**
  * Others may have changed anything of the cluster meanwhile, except its issuers.
  *
+ * @template T
+ * @param {(method: string, path: string, options: object) => Promise<T>} call
  * @param {Cluster} shown
  * @param {object[]} issuers
  */
-async function save(shown, issuers) {
+async function patch(call, shown, issuers) {
   const path = `/clusters/${shown.name}`;
   const latest = await get(path);
   const same = JSON.stringify(latest.access.tokens.issuers) === JSON.stringify(shown.access.tokens.issuers);
   const { revision } = same ? latest : shown;
-  const saved = await send('PATCH', path, { body: { access: { tokens: { issuers } } }, revision });
+  return call('PATCH', path, { body: { access: { tokens: { issuers } } }, revision });
+}
+
+/**
+ * @param {Cluster} shown
+ * @param {object[]} issuers
+ */
+async function save(shown, issuers) {
+  const saved = await patch(send, shown, issuers);
   toast([`${shown.name} is saved`, ...warningsOf(saved)].join('. '));
 }

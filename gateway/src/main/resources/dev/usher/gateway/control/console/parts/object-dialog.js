@@ -2,6 +2,7 @@
 import { ApiError, get, send } from '../api.js';
 import { listing } from '../format.js';
 import { openDialog, toast } from '../ui/overlays.js';
+import { confirmLockout, dryRun, pendingLockout } from './lockout.js';
 
 /** `read(object)` gives the form's values, `fields(form)` its fields, `write(form)` the body of the PATCH request. */
 export function askToEdit(path, object, { read, fields, write }) {
@@ -18,16 +19,21 @@ export function askToEdit(path, object, { read, fields, write }) {
       'What you typed is still here; save again to apply it.'
     );
   }
+  async function save(form) {
+    const saved = await send('PATCH', path, { body: write(form), revision: object.revision }).catch(async (error) => {
+      throw error.status === 412 ? new ApiError(412, { detail: await merge(form) }) : error;
+    });
+    toast([`${object.name} is saved`, ...warningsOf(saved)].join('. '));
+  }
+
   openDialog({
     title: `Edit ${object.name}`,
     values: read(object),
     body: fields,
     confirm: 'Save',
     async run(form) {
-      const saved = await send('PATCH', path, { body: write(form), revision: object.revision }).catch(async (error) => {
-        throw error.status === 412 ? new ApiError(412, { detail: await merge(form) }) : error;
-      });
-      toast([`${object.name} is saved`, ...warningsOf(saved)].join('. '));
+      const { lockout } = await dryRun('PATCH', path, { body: write(form), revision: object.revision });
+      return confirmLockout(lockout, () => save(form));
     },
   });
 }
@@ -38,10 +44,11 @@ export function warningsOf(saved) {
 }
 
 /** `consequences` is a template. An object that has changed meanwhile needs a second confirmation. */
-export const confirmDeletion = (path, { name, revision }, consequences, onDeleted) =>
+export function confirmDeletion(path, { name, revision }, consequences, onDeleted) {
+  const preview = pendingLockout(dryRun('DELETE', path, { revision }));
   openDialog({
     title: `Delete ${name}?`,
-    body: () => consequences,
+    body: () => [consequences, preview()],
     confirm: `Delete ${name}`,
     danger: true,
     async run() {
@@ -56,3 +63,4 @@ export const confirmDeletion = (path, { name, revision }, consequences, onDelete
       toast(`${name} is deleted`);
     },
   });
+}

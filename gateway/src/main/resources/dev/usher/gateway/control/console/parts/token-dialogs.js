@@ -5,6 +5,7 @@ import { html } from '../lit.js';
 import { field } from '../ui/form.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { EXPIRIES } from './cluster-fields.js';
+import { confirmLockout, dryRun } from './lockout.js';
 import { readAttributes, readTokens } from './typed-tokens.js';
 
 /**
@@ -66,8 +67,12 @@ export const askToEditToken = (path, token) =>
     body: changeableFields,
     confirm: 'Save',
     async run(/** @type {Form} */ form) {
-      await send('PATCH', `${path}/${encodeURIComponent(token.id)}`, { body: changes(form, token) });
-      toast(`${token.name} is saved`);
+      const url = `${path}/${encodeURIComponent(token.id)}`;
+      const options = { body: changes(form, token) };
+      return confirmLockout((await dryRun('PATCH', url, options)).lockout, async () => {
+        await send('PATCH', url, options);
+        toast(`${token.name} is saved`);
+      });
     },
   });
 

@@ -16,6 +16,7 @@ import {
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { issuerSection } from '../parts/issuers.js';
+import { dryRun, pendingLockout } from '../parts/lockout.js';
 import { askForToken, askToEditToken, askToImport, askToRotate, attributeTexts } from '../parts/token-dialogs.js';
 import { newTokenNotice } from '../ui/copy.js';
 import { button, muted, notice, setting, status, table } from '../ui/elements.js';
@@ -211,7 +212,8 @@ function expiry(token) {
     : status('warning', `${date(token.expires_at)}, within ${count(days, 'day')}`);
 }
 
-const askToRevoke = (path, { id, name, connections }) =>
+function askToRevoke(path, { id, name, connections }) {
+  const preview = pendingLockout(dryRun('DELETE', `${path}/${encodeURIComponent(id)}`));
   openDialog({
     title: `Revoke ${name}?`,
     body: () => html`
@@ -219,6 +221,7 @@ const askToRevoke = (path, { id, name, connections }) =>
         Whoever sends this token is refused from now on.
         ${connections ? `That closes ${count(connections, 'connection')}.` : nothing} This cannot be undone.
       </p>
+      ${preview()}
     `,
     confirm: `Revoke ${name}`,
     danger: true,
@@ -237,3 +240,4 @@ const askToRevoke = (path, { id, name, connections }) =>
       });
     },
   });
+}

@@ -19,6 +19,7 @@ import dev.usher.gateway.control.cluster.DirectorEditor;
 import dev.usher.gateway.control.cluster.SidecarStatusReport;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.growth.GrowthEditor;
+import dev.usher.gateway.control.lockout.SamplePreviews;
 import dev.usher.gateway.control.rollout.ClusterObserver;
 import dev.usher.gateway.control.rollout.RolloutRepository;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
@@ -161,6 +162,7 @@ public final class ApiServerProcess {
                 new TokenRevocationAwaiter(store, "edge-1", ticker, timers, Duration.ZERO),
                 new TokenUseRecorder(store, copyCache, new NoTraffic(), ticker),
                 new TokenConnectionCounts(store, "edge-1", false, new NoTraffic()),
+                SamplePreviews::withoutSenders,
                 "");
     }
 

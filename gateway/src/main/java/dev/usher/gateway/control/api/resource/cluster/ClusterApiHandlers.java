@@ -161,7 +161,7 @@ public record ClusterApiHandlers(InventoryReader reader, StoreApiHandlerFactory 
         return store.clusters()
                 .sidecarConfig(request.clusterName(), store.advertisedAddress())
                 .thenApply(result -> switch (result) {
-                    case ChangeResult.Done<String>(var yaml, var _, var _) -> yamlFile(request, yaml);
+                    case ChangeResult.Done<String>(var yaml, var _, var _, var _) -> yamlFile(request, yaml);
                     case ChangeResult.Rejected<String> refused -> ChangeResponseMapper.toProblem(refused);
                     case ChangeResult.NotFound<String> _, ChangeResult.Stale<String> _ ->
                         throw request.clusterNotFound();

@@ -1,0 +1,145 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.config.listener.RoutingRule;
+import dev.usher.gateway.core.exchange.RememberedRequest;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.UncheckedTokens;
+import dev.usher.gateway.core.lockout.Lockouts;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.status.DeviceStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/// How an address was admitted: with which token, and by which kind of route. Two are equal if all of that is. It
+/// refers to no snapshot, which it would keep in memory for a day.
+///
+/// *Thread-safe* for event loops that note traffic, one sampler, and any reader.
+final class Admission {
+    final IpAddress source;
+
+    /// Set when its table drops it.
+    volatile boolean forgotten;
+
+    private final @Nullable UncheckedTokens unchecked;
+    private final boolean waiverDenied;
+
+    /// Null for a Device, whose account has its rate.
+    private volatile @Nullable LongAdder requests;
+
+    private volatile Latest latest;
+    private volatile boolean seen;
+    private volatile long lastNanos;
+    private volatile float requestRate;
+
+    /// The objects of the last snapshot that admitted it.
+    private record Latest(
+            List<RoutingRule> routes, int route, @Nullable Token token) {}
+
+    Admission(IpAddress source, RoutedExchange routed, @Nullable Token token, @Nullable UncheckedTokens unchecked) {
+        this.source = source;
+        this.unchecked = unchecked;
+        this.waiverDenied = isWaiverDenied(routed);
+        this.latest = new Latest(routed.listener().routes(), routed.route(), token);
+    }
+
+    private static boolean isWaiverDenied(RoutedExchange routed) {
+        return !routed.tokenWaived()
+                && routed.listener().routes().get(routed.route()).token() != null;
+    }
+
+    /// A quick test that allocates nothing, and may miss an equal admission.
+    @SuppressWarnings("ReferenceEquality") // Unchanged parts are the same objects in the next snapshot.
+    boolean isSameAs(RoutedExchange routed, @Nullable Token token, @Nullable UncheckedTokens offered) {
+        var known = latest;
+        return known.routes == routed.listener().routes()
+                && known.route == routed.route()
+                && known.token == token
+                && waiverDenied == isWaiverDenied(routed)
+                && Objects.equals(unchecked, offered);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // It only spares a write.
+    void updateFrom(Admission equal) {
+        var known = latest;
+        var next = equal.latest;
+        if (known.routes != next.routes || known.route != next.route || known.token != next.token) {
+            latest = next;
+        }
+    }
+
+    /// To be called before others can see it.
+    void begin(long clockNanos, boolean ofAgent) {
+        lastNanos = clockNanos;
+        requests = ofAgent ? new LongAdder() : null;
+    }
+
+    void note(int newRequests) {
+        var count = requests;
+        if (count != null) {
+            count.add(newRequests);
+        }
+        if (!seen) {
+            seen = true;
+        }
+    }
+
+    boolean isSeenInThisStep() {
+        return seen;
+    }
+
+    void endStep(long clockNanos) {
+        if (seen && clockNanos > lastNanos) {
+            var count = requests;
+            requestRate = count == null ? 0 : (float) (count.sumThenReset() * 1e9 / (clockNanos - lastNanos));
+            lastNanos = clockNanos;
+            seen = false;
+        }
+    }
+
+    long idleNanos(long clockNanos) {
+        return seen ? 0 : Math.max(0, clockNanos - lastNanos);
+    }
+
+    /// @param ofDevice null for an Agent
+    RememberedSender read(long clockNanos, DeviceStatus.@Nullable Rate ofDevice) {
+        var known = latest;
+        long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(idleNanos(clockNanos));
+        var rate = ofDevice == null ? new DeviceStatus.Rate(Math.rint(requestRate * 100.0) / 100, 0) : ofDevice;
+        return new RememberedSender(
+                source,
+                known.token,
+                unchecked,
+                () -> new RememberedRequest(known.routes, known.route, source, waiverDenied),
+                idleSeconds < Lockouts.RECENT.toSeconds() ? rate : new DeviceStatus.Rate(0, 0),
+                idleSeconds);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Admission other
+                && source.equals(other.source)
+                && Objects.equals(credential(), other.credential())
+                && waiverDenied == other.waiverDenied
+                && route().matchesAllRequestsOf(other.route())
+                && other.route().matchesAllRequestsOf(route());
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * source.hashCode() + Objects.hashCode(credential());
+    }
+
+    private @Nullable Object credential() {
+        var token = latest.token;
+        return token == null ? unchecked : token.digest();
+    }
+
+    private RoutingRule route() {
+        var known = latest;
+        return known.routes.get(known.route);
+    }
+}

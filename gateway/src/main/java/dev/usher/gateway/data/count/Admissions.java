@@ -1,0 +1,115 @@
+package dev.usher.gateway.data.count;
+
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.core.status.DeviceStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// How the addresses of a [SenderTable] were admitted in the last day, for the preview of a change.
+///
+/// Each address has room for one [Admission]. Further ones, as of Agents behind one address, share a limit, so a
+/// sender that keeps changing its credential hides no other address. *Thread-safe* for event loops that note traffic,
+/// one sampler, and any reader.
+final class Admissions {
+    static final long KEPT_NANOS = TimeUnit.DAYS.toNanos(1);
+
+    private final ConcurrentHashMap<Admission, Admission> all = new ConcurrentHashMap<>();
+    private final int sizeMax;
+    private volatile long clockNanos;
+    private volatile long overflowNanos = -KEPT_NANOS;
+
+    Admissions(int sizeMax) {
+        this.sizeMax = sizeMax;
+    }
+
+    /// @param address null if the table does not have it
+    void onAgentServed(@Nullable Sightings address, AuthenticatedExchange exchange, int requests) {
+        var admission = address == null ? null : address.admission;
+        var routed = exchange.routed();
+        if (admission == null
+                || admission.forgotten
+                || !admission.isSameAs(routed, exchange.token(), exchange.unchecked())) {
+            admission = findOrAdd(
+                    address, new Admission(routed.source(), routed, exchange.token(), exchange.unchecked()), true);
+        }
+        admission.note(requests);
+    }
+
+    /// @param routed may have the address of another Device on the same route
+    void onDeviceServed(DeviceAccount account, RoutedExchange routed, @Nullable Token token) {
+        var admission = account.sightings.admission;
+        if (admission == null || admission.forgotten || !admission.isSameAs(routed, token, null)) {
+            admission = findOrAdd(account.sightings, new Admission(account.source, routed, token, null), false);
+        }
+        admission.note(0);
+    }
+
+    /// Returns `fresh` itself if it is new, whether or not there was room for it.
+    private Admission findOrAdd(@Nullable Sightings address, Admission fresh, boolean ofAgent) {
+        var usual = address == null ? null : address.admission;
+        boolean isFirst = address != null && (usual == null || usual.forgotten);
+        var found = all.get(fresh);
+        if (found != null) {
+            found.updateFrom(fresh);
+        } else if (isFirst || all.size() < sizeMax) {
+            fresh.begin(clockNanos, ofAgent);
+            found = Objects.requireNonNullElse(all.putIfAbsent(fresh, fresh), fresh);
+        } else {
+            onOverflow();
+            return fresh;
+        }
+        // Agents that share an address would otherwise write to it from all event loops, with each request.
+        if (address != null && (usual == null || usual.forgotten || !usual.isSeenInThisStep())) {
+            address.admission = found;
+        }
+        return found;
+    }
+
+    /// Frees the room of an address that its table has dropped, if the limit needs that.
+    void onRemoved(Sightings address) {
+        var usual = address.admission;
+        if (usual != null && !usual.forgotten && all.size() >= sizeMax) {
+            forget(usual);
+            onOverflow();
+        }
+    }
+
+    /// Notes that a sender of the last day is not remembered.
+    void onOverflow() {
+        if (overflowNanos != clockNanos) {
+            overflowNanos = clockNanos;
+        }
+    }
+
+    boolean hasOverflowed() {
+        return clockNanos - overflowNanos < KEPT_NANOS;
+    }
+
+    void endStep(long nanos) {
+        clockNanos = nanos;
+        for (var admission : all.values()) {
+            admission.endStep(nanos);
+            if (admission.idleNanos(nanos) >= KEPT_NANOS) {
+                forget(admission);
+            }
+        }
+    }
+
+    private void forget(Admission admission) {
+        all.remove(admission);
+        admission.forgotten = true;
+    }
+
+    List<RememberedSender> read(Map<IpAddress, DeviceStatus.Rate> ratesOfDevices) {
+        return all.values().stream()
+                .map(each -> each.read(clockNanos, ratesOfDevices.get(each.source)))
+                .toList();
+    }
+}

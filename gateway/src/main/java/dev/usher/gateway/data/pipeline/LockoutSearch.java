@@ -1,0 +1,157 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.foundation.setting.Difference;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.TcpListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.lockout.Lockouts;
+import dev.usher.gateway.core.lockout.Lockouts.RefusedSender;
+import dev.usher.gateway.core.lockout.ProposedChange;
+import dev.usher.gateway.core.model.ListenerName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.data.count.DeviceAccounts;
+import dev.usher.gateway.data.count.RememberedSender;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the remembered senders that this gateway admits now, and would refuse after a change. It visits all of them,
+/// so it is not for an event loop. *Confined to one thread.*
+public final class LockoutSearch {
+    /// The keys of a listener that decide by what is not remembered of a sender, such as its certificate or its proxy.
+    private static final Set<String> UNJUDGED_KEYS = Set.of(
+            "address",
+            "protocol",
+            "tls",
+            "tls_passthrough",
+            "trusted_proxies",
+            "proxy_protocol",
+            "forwarded_header",
+            "token_header");
+
+    private final ProposedChange change;
+    private final long nowMillis;
+    private final List<RefusedSender> refused = new ArrayList<>();
+    private final Set<SenderAt> admitted = new HashSet<>();
+    private final Map<SenderAt, String> unjudged = new HashMap<>();
+
+    private record SenderAt(
+            ListenerName listener,
+            IpAddress source,
+            @Nullable String token) {}
+
+    private LockoutSearch(ProposedChange change, long nowMillis) {
+        this.change = change;
+        this.nowMillis = nowMillis;
+    }
+
+    public static Lockouts run(ProposedChange change, DeviceAccounts senders, long nowMillis) {
+        var search = new LockoutSearch(change, nowMillis);
+        boolean overflowed = false;
+        for (var listener : change.before().listeners()) {
+            var table = senders.table(listener.name());
+            search.judgeAll(listener, table.remembered());
+            overflowed |= table.hasOverflowed();
+        }
+        var all = RefusedSender.merge(search.refused.stream());
+        return new Lockouts(
+                all.stream().limit(Lockouts.REFUSED_MAX).toList(),
+                search.admitted.size(),
+                search.unjudged.values().stream()
+                        .collect(Collectors.groupingBy(reason -> reason, Collectors.counting())),
+                senders.startEpochMillisIfRecent(),
+                overflowed || all.size() > Lockouts.REFUSED_MAX);
+    }
+
+    private void judgeAll(ListenerSettings listener, List<RememberedSender> senders) {
+        var next = successorOf(listener);
+        var changedKeys = next == null ? "" : unjudgedKeys(listener, next);
+        for (var sender : senders) {
+            var before = new RememberedRun(change.before().snapshot(), listener, sender, nowMillis).run();
+            if (before.isRefused()) {
+                continue;
+            }
+            var token = sender.token();
+            var who = new SenderAt(
+                    listener.name(),
+                    sender.source(),
+                    token == null ? null : token.name().value());
+            admitted.add(who);
+            var after =
+                    next == null ? null : new RememberedRun(change.after().snapshot(), next, sender, nowMillis).run();
+            if (after == null || after.isRefused()) {
+                refuse(
+                        who,
+                        sender,
+                        listener,
+                        after == null
+                                ? RejectionCause.LISTENER_CHANGED
+                                : after.refusals().getLast());
+            } else if (!changedKeys.isEmpty()) {
+                unjudged.put(who, "listener " + listener.name() + " changes its " + changedKeys);
+            } else if (after.needsJwtCheck() && !before.needsJwtCheck()) {
+                unjudged.put(who, "JWTs are not kept, and would need a new check");
+            } else if (!after.refusals().isEmpty() && !after.refusals().equals(before.refusals())) {
+                unjudged.put(
+                        who,
+                        "routes of listener " + listener.name()
+                                + " match by host, path, method or header, which are not remembered");
+            }
+        }
+    }
+
+    private void refuse(SenderAt who, RememberedSender sender, ListenerSettings listener, RejectionCause cause) {
+        var unit = switch (listener.protocol()) {
+            case HttpListenerSettings _ -> "requests";
+            case TcpListenerSettings tcp -> tcp.syslog() == null ? "bytes" : "messages";
+            case UdpListenerSettings _ -> "messages";
+        };
+        double rate =
+                unit.equals("bytes") ? sender.rate().bytes() : sender.rate().messages();
+        refused.add(new RefusedSender(
+                who.source.toString(),
+                who.listener.value(),
+                who.token,
+                rate,
+                unit,
+                sender.idleSeconds(),
+                cause.code()));
+    }
+
+    /// The listener that its senders would reach, as they know a port and no name; null if there is none.
+    private @Nullable ListenerSettings successorOf(ListenerSettings old) {
+        return change.after().listeners().stream()
+                .filter(next -> isUdp(next) == isUdp(old)
+                        && next.address().port() == old.address().port())
+                .filter(next -> next.name().equals(old.name()) || !keepsItsAddress(next))
+                .max(Comparator.comparing(
+                                (ListenerSettings next) -> next.address().equals(old.address()))
+                        .thenComparing(next -> next.name().equals(old.name())))
+                .orElse(null);
+    }
+
+    private boolean keepsItsAddress(ListenerSettings next) {
+        return change.before().listeners().stream()
+                .anyMatch(old -> old.name().equals(next.name()) && old.address().equals(next.address()));
+    }
+
+    private static boolean isUdp(ListenerSettings listener) {
+        return listener.protocol() instanceof UdpListenerSettings;
+    }
+
+    private static String unjudgedKeys(ListenerSettings old, ListenerSettings next) {
+        return Difference.between(ListenerSettings.KEYS, old, next).stream()
+                .map(difference -> difference.path().getFirst())
+                .filter(UNJUDGED_KEYS::contains)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+}

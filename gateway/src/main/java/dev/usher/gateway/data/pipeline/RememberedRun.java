@@ -1,0 +1,141 @@
+package dev.usher.gateway.data.pipeline;
+
+import dev.usher.gateway.core.config.cluster.IssuerSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.PresentedToken;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.exchange.StageResult.Passed;
+import dev.usher.gateway.core.exchange.StageResult.Rejected;
+import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.count.RememberedSender;
+import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes a remembered sender through the stages with any snapshot. It needs no event loop, and counts nothing.
+/// *Confined to one thread.*
+final class RememberedRun extends AccessStages {
+    /// Stands for a credential that the cluster does not have.
+    private static final Token UNKNOWN =
+            new Token(new TokenName("unknown"), new TokenDigest(0, 0, 0, 0), 0, Set.of(), null);
+
+    private final ConfigurationSnapshot snapshot;
+    private final ListenerPolicy policy;
+    private final RememberedSender sender;
+    private final long nowMillis;
+
+    /// What the routes that the sender may take do with it.
+    ///
+    /// @param needsJwtCheck whether one of them depends on the signature of a JWT, which is not kept
+    record Outcomes(boolean mayPass, List<RejectionCause> refusals, boolean needsJwtCheck) {
+        boolean isRefused() {
+            return !mayPass && !needsJwtCheck;
+        }
+    }
+
+    RememberedRun(ConfigurationSnapshot snapshot, ListenerSettings listener, RememberedSender sender, long nowMillis) {
+        super(listener.protocol() instanceof HttpListenerSettings);
+        this.snapshot = snapshot;
+        this.policy = Objects.requireNonNull(snapshot.listener(listener.name()));
+        this.sender = sender;
+        this.nowMillis = nowMillis;
+    }
+
+    Outcomes run() {
+        var request = sender.request().get();
+        var refusals = new ArrayList<RejectionCause>();
+        boolean mayPass = false;
+        boolean needsJwtCheck = false;
+        do {
+            switch (runStages(policy, sender.source(), request, PresentedToken.Known.NONE, null)) {
+                case Passed<?> _ -> mayPass = true;
+                case Rejected<?> rejected when needsJwtCheck(rejected) -> needsJwtCheck = true;
+                case Rejected<?> rejected -> refusals.add(rejected.cause());
+            }
+        } while (request.guessAgain());
+        return new Outcomes(mayPass, refusals, needsJwtCheck);
+    }
+
+    private boolean needsJwtCheck(Rejected<?> rejected) {
+        var routed = rejected.routed();
+        var issuers = routed == null
+                ? List.<IssuerSettings>of()
+                : routed.accessCluster().issuers();
+        var token = sender.token();
+        var jwt = token == null ? null : token.jwt();
+        var unchecked = sender.unchecked();
+        return switch (rejected.cause()) {
+            case JWT_LAPSED -> true;
+            case TOKEN_UNKNOWN -> unchecked != null && unchecked.hasJwt() && !issuers.isEmpty();
+            // A new issuer with other keys may admit it too.
+            case TOKEN_REVOKED ->
+                jwt != null
+                        && issuers.stream()
+                                .anyMatch(each -> !jwt.judgedBy().contains(each)
+                                        && !each.keySource().equals(jwt.claims().source()));
+            default -> false;
+        };
+    }
+
+    @Override
+    StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken none, long now) {
+        // As for a new request, a token counts only where it is required.
+        var without = TokenAuthenticationStage.authenticateAgain(routed, null, now);
+        return without instanceof Passed
+                ? without
+                : TokenAuthenticationStage.authenticateAgain(routed, tokenFor(routed), now);
+    }
+
+    private @Nullable Token tokenFor(RoutedExchange routed) {
+        var unchecked = sender.unchecked();
+        if (unchecked == null) {
+            return sender.token();
+        }
+        var tokens = routed.accessCluster().tokens();
+        return unchecked.digests().stream()
+                .flatMap(digest ->
+                        Stream.of(tokens, tokens.revoked()).flatMap(index -> Stream.ofNullable(index.find(digest))))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    @Override
+    ConfigurationSnapshot snapshot() {
+        return snapshot;
+    }
+
+    /// A sender renews its JWT, so the one that is remembered never counts as expired.
+    @Override
+    long nowMillis() {
+        var token = sender.token();
+        return token != null && token.jwt() != null ? Math.min(nowMillis, token.expiresAtMillis() - 1) : nowMillis;
+    }
+
+    @Override
+    boolean hasInvalidCertificate(ListenerPolicy listener, long now) {
+        return false;
+    }
+
+    @Override
+    IpAddress peerOf(IpAddress source) {
+        return source;
+    }
+
+    @Override
+    AuthenticatedExchange applyFallback(AuthenticatedExchange exchange, @Nullable RoutedExchange bound) {
+        return exchange;
+    }
+}

@@ -1,0 +1,107 @@
+// Shows whom a change would lock out, from the field `lockout` of its dry run.
+import { send } from '../api.js';
+import { duration, number } from '../format.js';
+import { html, nothing } from '../lit.js';
+import { redraw } from '../page.js';
+import { muted, notice, table } from '../ui/elements.js';
+import { openDialog } from '../ui/overlays.js';
+
+/**
+ * @typedef {object} Sender
+ * @property {string} address
+ * @property {string} listener
+ * @property {string | null} device
+ * @property {string | null} token
+ * @property {number} rate
+ * @property {string} unit
+ * @property {number} idle_seconds
+ * @property {string} cause
+ * @typedef {{count: number, complete: boolean, detail: string, notes: string[], senders?: Sender[]}} Lockout
+ */
+
+/** @type {[string, (sender: Sender) => unknown][]} */
+const COLUMNS = [
+  [
+    'Sender',
+    ({ address, device, token }) =>
+      html`${address}<br />${muted([device, token && `token ${token}`].filter(Boolean).join(', '))}`,
+  ],
+  [
+    'Listener',
+    ({ listener, rate, unit, idle_seconds: idle }) =>
+      html`${listener}<br />${muted(rate ? `${number(rate)} ${unit}/s` : `${duration(idle * 1000)} ago`)}`,
+  ],
+  ['Cause', ({ cause }) => cause],
+];
+
+/** @param {Lockout} [lockout] */
+const needsAttention = (lockout) => lockout !== undefined && (lockout.count > 0 || !lockout.complete);
+
+/**
+ * The preview as a part of a dialog.
+ *
+ * @param {Lockout} [lockout]
+ */
+export function lockoutNotice(lockout) {
+  if (!lockout) return nothing;
+  const rows = (lockout.senders ?? []).map((sender, id) => ({ ...sender, id }));
+  const list = html`
+    <div class="lockout" tabindex="0" role="group" aria-label="Preview">
+      ${table('Senders that would be refused', rows, COLUMNS)}
+      ${lockout.count > rows.length ? muted(`and ${number(lockout.count - rows.length)} more`) : nothing}
+    </div>
+  `;
+  return html`
+    ${notice(needsAttention(lockout) ? 'warn' : 'off', lockout.detail)} ${rows.length ? list : nothing}
+    ${lockout.notes.length ? html`<p class="muted">${lockout.notes.join(' ')}</p>` : nothing}
+  `;
+}
+
+/**
+ * Asks first if the change would refuse a sender, or might; otherwise saves at once.
+ *
+ * @param {Lockout | undefined} lockout
+ * @param {() => unknown} save
+ */
+export function confirmLockout(lockout, save) {
+  if (!needsAttention(lockout)) return save();
+  return openDialog({
+    title: lockout?.count ? 'Lock out senders?' : 'Save without a full preview?',
+    body: () => lockoutNotice(lockout),
+    confirm: 'Save anyway',
+    danger: true,
+    run: save,
+  });
+}
+
+/**
+ * Runs a change as a dry run. A conflict gives an empty answer: saving is then refused too, and shows it.
+ *
+ * @param {string} method
+ * @param {string} path
+ * @param {{body?: object, revision?: number}} [options]
+ * @returns {Promise<{lockout?: Lockout}>}
+ */
+export const dryRun = (method, path, options) =>
+  send(method, path, { ...options, query: { dry_run: true } }).catch((error) => {
+    if (error.status === 412) return {};
+    throw error;
+  });
+
+/**
+ * For a dialog that asks anyway. Its button does not wait for the preview, which appears when it has arrived.
+ *
+ * @param {Promise<{lockout?: Lockout}>} answer of the dry run
+ * @returns {() => unknown} a part of the dialog's body
+ */
+export function pendingLockout(answer) {
+  /** @type {unknown} */
+  let shown = html`<p class="muted">Finding out whom this would refuse…</p>`;
+  answer
+    .then(
+      ({ lockout }) => (shown = lockoutNotice(lockout)),
+      () => (shown = notice('warn', 'It is unknown whom this would refuse.')),
+    )
+    .then(redraw);
+  return () => shown;
+}
