@@ -125,7 +125,7 @@ final class SnapshotStateMerger {
     }
 
     private static IpAllowList reuseAllowList(@Nullable IpAllowList before, IpAllowList declared) {
-        return before != null && (before == declared || before.ranges().equals(declared.ranges())) ? before : declared;
+        return before != null && (before == declared || before.hasSameEntriesAs(declared)) ? before : declared;
     }
 
     private static TokenDigestIndex reuse(@Nullable TokenDigestIndex before, TokenDigestIndex declared) {

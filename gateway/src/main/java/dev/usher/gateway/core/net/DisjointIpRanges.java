@@ -1,10 +1,10 @@
 package dev.usher.gateway.core.net;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// The ranges of one IP version, turned into sorted, disjoint segments: where each starts, and which range
@@ -14,50 +14,65 @@ import org.jspecify.annotations.Nullable;
 /// address. Built by a sweep over all points where a range starts or has ended: a heap orders the ranges
 /// open at a point by their place in the list, so the first declared one wins.
 ///
-/// @param starts in ascending order; the first one is the lowest address, so that every look-up finds one
-/// @param rangeIndexes for each segment the index of its range in the list
-record DisjointIpRanges(List<IpAddress> starts, List<Integer> rangeIndexes) {
-
-    static DisjointIpRanges of(List<IpRange> ranges, boolean v4) {
-        var byStart = new ArrayList<Integer>();
-        var points = new TreeSet<>(List.of(v4 ? IpAddress.v4(0) : new IpAddress(0, 0)));
-        for (int i = 0; i < ranges.size(); i++) {
-            var range = ranges.get(i);
-            if (range.v4() == v4) {
-                byStart.add(i);
-                points.add(range.first());
-                var end = successor(range.last(), v4);
-                if (end != null) {
-                    points.add(end);
-                }
-            }
+/// The starts ascend from the lowest address, so that every look-up finds one.
+final class DisjointIpRanges {
+    private record Start(long high, long low, int index) {
+        IpAddress address() {
+            return new IpAddress(high, low);
         }
-        byStart.sort(Comparator.comparing(i -> ranges.get(i).first()));
-        return sweep(ranges, byStart, points);
     }
 
-    private static DisjointIpRanges sweep(List<IpRange> ranges, List<Integer> byStart, TreeSet<IpAddress> points) {
-        var starts = new ArrayList<IpAddress>();
-        var rangeIndexes = new ArrayList<Integer>();
+    /// The upper and the lower half of each segment's start.
+    final long[] highs;
+
+    final long[] lows;
+
+    /// For each segment the index of its range in the list.
+    final int[] rangeIndexes;
+
+    DisjointIpRanges(List<IpRange> ranges, boolean v4) {
+        var startHighs = LongStream.builder();
+        var startLows = LongStream.builder();
+        var indexes = IntStream.builder();
+        var starts = sortedStarts(ranges, v4);
         var openRanges = new PriorityQueue<Integer>();
         int next = 0;
         int previous = Integer.MIN_VALUE;
-        for (var point : points) {
-            while (next < byStart.size()
-                    && ranges.get(byStart.get(next)).first().equals(point)) {
-                openRanges.add(byStart.get(next++));
+        var point = v4 ? IpAddress.v4(0) : new IpAddress(0, 0);
+        while (point != null) {
+            while (next < starts.size() && starts.get(next).address().equals(point)) {
+                openRanges.add(starts.get(next++).index);
             }
-            while (!openRanges.isEmpty() && ranges.get(openRanges.peek()).last().compareTo(point) < 0) {
+            while (!openRanges.isEmpty()
+                    && ranges.get(openRanges.element()).last().compareTo(point) < 0) {
                 openRanges.remove();
             }
-            int covering = openRanges.isEmpty() ? -1 : openRanges.peek();
+            int covering = openRanges.isEmpty() ? -1 : openRanges.element();
             if (covering != previous) {
-                rangeIndexes.add(covering);
-                starts.add(point);
+                startHighs.add(point.high());
+                startLows.add(point.low());
+                indexes.add(covering);
                 previous = covering;
             }
+            var end = covering < 0 ? null : successor(ranges.get(covering).last(), v4);
+            var start = next < starts.size() ? starts.get(next).address() : null;
+            point = end == null || (start != null && start.compareTo(end) < 0) ? start : end;
         }
-        return new DisjointIpRanges(starts, rangeIndexes);
+        highs = startHighs.build().toArray();
+        lows = startLows.build().toArray();
+        rangeIndexes = indexes.build().toArray();
+    }
+
+    private static List<Start> sortedStarts(List<IpRange> ranges, boolean v4) {
+        var starts = new ArrayList<Start>();
+        for (int i = 0; i < ranges.size(); i++) {
+            var range = ranges.get(i);
+            if (range.v4() == v4) {
+                starts.add(new Start(range.first().high(), range.first().low(), i));
+            }
+        }
+        starts.sort((one, other) -> one.address().compareTo(other.address()));
+        return starts;
     }
 
     /// The next address, or null when `address` is the last of its version.

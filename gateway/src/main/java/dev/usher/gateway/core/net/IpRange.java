@@ -1,5 +1,8 @@
 package dev.usher.gateway.core.net;
 
+import java.util.HashSet;
+import java.util.List;
+
 /// One entry of an allow-list: an IP address, a range `start-end`, or a CIDR block; IPv4 or IPv6.
 ///
 /// It covers IPv4 addresses when both its ends are IPv4 (mapped or not), else IPv6 addresses only: `::/0`
@@ -22,6 +25,21 @@ public record IpRange(String text, IpAddress first, IpAddress last) {
     /// expected
     public static IpRange parse(String text) {
         return new IpRangeParser(text).parse();
+    }
+
+    /// Equal for all ranges that cover the same addresses, however they are written.
+    public List<IpAddress> bounds() {
+        return List.of(first, last);
+    }
+
+    /// Of the ranges with the same [#bounds], the first.
+    public static List<IpRange> distinct(List<IpRange> ranges) {
+        var seen = new HashSet<List<IpAddress>>();
+        return ranges.stream().filter(range -> seen.add(range.bounds())).toList();
+    }
+
+    boolean isOneAddress() {
+        return first.equals(last);
     }
 
     /// Whether it covers IPv4 addresses; otherwise it covers IPv6 addresses.

@@ -1,6 +1,8 @@
 package dev.usher.gateway.core.net;
 
+import java.util.Arrays;
 /// Finds the range that covers an IPv4 address, by binary search in plain arrays. *Immutable.*
+
 final class Ipv4RangeLookup {
 
     /// XOR with it turns unsigned order into signed order, which `<=` uses.
@@ -10,11 +12,10 @@ final class Ipv4RangeLookup {
     private final int[] rangeIndexes;
 
     Ipv4RangeLookup(DisjointIpRanges segments) {
-        this.starts = segments.starts().stream()
-                .mapToInt(start -> (int) start.low() ^ SIGN_BIT)
+        this.starts = Arrays.stream(segments.lows)
+                .mapToInt(low -> (int) low ^ SIGN_BIT)
                 .toArray();
-        this.rangeIndexes =
-                segments.rangeIndexes().stream().mapToInt(Integer::intValue).toArray();
+        this.rangeIndexes = segments.rangeIndexes;
     }
 
     /// The index of the range that covers `bits`, or -1. The number of iterations depends on the list alone,

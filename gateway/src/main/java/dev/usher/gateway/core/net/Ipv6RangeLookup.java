@@ -1,10 +1,12 @@
 package dev.usher.gateway.core.net;
 
+import java.util.Arrays;
 /// Finds the range that covers an IPv6 address, by binary search in plain arrays.
 ///
 /// It searches the upper halves of the addresses first: they differ for most starts, and each step needs
 /// one comparison only. The lower halves are compared only where several starts share the address's upper
 /// half. *Immutable.*
+
 final class Ipv6RangeLookup {
 
     /// XOR with it turns unsigned order into signed order, which `<=` uses.
@@ -15,14 +17,9 @@ final class Ipv6RangeLookup {
     private final int[] rangeIndexes;
 
     Ipv6RangeLookup(DisjointIpRanges segments) {
-        this.highs = segments.starts().stream()
-                .mapToLong(start -> start.high() ^ SIGN_BIT)
-                .toArray();
-        this.lows = segments.starts().stream()
-                .mapToLong(start -> start.low() ^ SIGN_BIT)
-                .toArray();
-        this.rangeIndexes =
-                segments.rangeIndexes().stream().mapToInt(Integer::intValue).toArray();
+        this.highs = Arrays.stream(segments.highs).map(high -> high ^ SIGN_BIT).toArray();
+        this.lows = Arrays.stream(segments.lows).map(low -> low ^ SIGN_BIT).toArray();
+        this.rangeIndexes = segments.rangeIndexes;
     }
 
     /// The index of the range that covers the address, or -1 when none does.

@@ -1,5 +1,7 @@
 package dev.usher.gateway.core.net;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// Rewrites a source as people type it into the form of [IpRange#parse], which is the only one that released gateways
@@ -14,6 +16,8 @@ public final class TypedIpRange {
     private static final Pattern BRACKETS = Pattern.compile("\\[([0-9A-Fa-f]*:[0-9A-Fa-f:.]*)](?=$|[/-])");
     private static final Pattern WITH_MASK = Pattern.compile("([\\d.]+)(?:/|\\h+(?=255\\.|0\\.))(\\d+(?:\\.\\d+){3})");
 
+    private static final Pattern CLEAN = Pattern.compile("(?!.*\\.\\.)[\\p{XDigit}.:]+(/\\d+)?");
+
     private TypedIpRange() {}
 
     /// The range, whose text is the clean form.
@@ -24,6 +28,9 @@ public final class TypedIpRange {
             throw new IllegalArgumentException(
                     text.length() + " characters, expected one address, range or CIDR block");
         }
+        if (CLEAN.matcher(text).matches()) {
+            return IpRange.parse(text);
+        }
         var clean = SLASH.matcher(DASH.matcher(text).replaceAll("-")).replaceAll("/");
         var masked = WITH_MASK.matcher(clean);
         return IpRange.parse(
@@ -32,6 +39,30 @@ public final class TypedIpRange {
                         : SHORT_END
                                 .matcher(BRACKETS.matcher(clean).replaceAll("$1"))
                                 .replaceFirst("$1$2-$1$3"));
+    }
+
+    /// A warning for each netmask that follows an address as a source of its own.
+    public static List<String> warningsOfMasks(List<IpRange> sources) {
+        var warnings = new ArrayList<String>();
+        for (int i = 1; i < sources.size(); i++) {
+            var address = sources.get(i - 1);
+            var mask = sources.get(i);
+            int bits = (int) mask.first().low();
+            // The masks of routers' access lists are inverted.
+            int netmask = bits < 0 ? bits : ~bits;
+            int length = Integer.numberOfLeadingZeros(~netmask);
+            if (address.v4()
+                    && address.isOneAddress()
+                    && mask.v4()
+                    && mask.isOneAddress()
+                    && length >= Byte.SIZE
+                    && length == Integer.bitCount(netmask)) {
+                warnings.add(address.text() + " and " + mask.text()
+                        + " count as two single addresses (expected for a block: "
+                        + IpAddress.v4((int) address.first().low() & netmask) + "/" + length + ")");
+            }
+        }
+        return warnings;
     }
 
     private static int prefixLength(String text, String address, String netmask) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -9,6 +10,7 @@ import dev.usher.gateway.core.explain.Explanation.Kind;
 import dev.usher.gateway.core.explain.Explanation.Stage;
 import dev.usher.gateway.core.explain.Explanation.StageVerdict;
 import dev.usher.gateway.core.explain.Explanation.Verdict;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.status.ExclusionReason;
 import dev.usher.gateway.data.director.DirectorChoice;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Turns a [DecisionRecord] into the verdicts of the stages and on the Directors.
 ///
@@ -64,6 +67,10 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
         if (entry.detail() != null) {
             return entry.detail();
         }
+        var denial = cause == RejectionCause.ACL_DENIED ? denyListEntries() : "";
+        if (!denial.isEmpty()) {
+            return entry.source() + (kind == Kind.ENDED ? " is now denied by " : " is denied by ") + denial;
+        }
         if (cause == RejectionCause.ACL_DENIED && stage != Stage.RELAY) {
             return stage == Stage.CONNECTION
                     ? "no cluster behind listener " + entry.listener() + " allows " + entry.source()
@@ -71,6 +78,30 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                             + Objects.toString(entry.cluster(), "the cluster");
         }
         return ErrorResponse.detail(cause);
+    }
+
+    /// Those of the exchange's cluster; before it has one, those of all clusters behind the listener.
+    private String denyListEntries() {
+        var entry = record.entry();
+        var own = accessCluster();
+        var listener = snapshot.listener(entry.listener());
+        var names = own != null || listener == null
+                ? Stream.ofNullable(own)
+                : listener.routes().stream().map(RoutingRule::cluster).distinct();
+        var found = new ArrayList<String>();
+        names.forEach(name -> {
+            var cluster = snapshot.cluster(name);
+            var list = cluster == null ? null : cluster.denyList();
+            var denying = list == null ? null : list.describeEntry(entry.source());
+            if (denying != null) {
+                found.add(denying + " on the deny list of " + name);
+            }
+        });
+        return String.join(", and by ", found);
+    }
+
+    private @Nullable ClusterName accessCluster() {
+        return record.fallbackFrom() == null ? record.entry().cluster() : record.fallbackFrom();
     }
 
     private String passed(Stage stage) {
@@ -89,7 +120,7 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                                 + (record.copyTo() == null
                                         ? ""
                                         : ", with a copy to " + record.copyTo().to());
-            case ALLOW_LIST -> record.restricted() ? allowListEntry() : "the cluster allows all sources";
+            case ALLOW_LIST -> record.restricted() ? allowListEntry() : withoutAllowList();
             case TOKEN -> entry.token() == null ? "none is required" : "token " + entry.token();
             case DIRECTOR ->
                 director() + (entry.directorPath() == null ? "" : "; with the path " + entry.directorPath());
@@ -103,18 +134,23 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                 + (record.quote() == null ? "" : ": " + record.quote());
     }
 
+    private String withoutAllowList() {
+        var name = accessCluster();
+        var cluster = name == null ? null : snapshot.cluster(name);
+        return "the cluster allows all sources"
+                + (cluster == null || cluster.denyList() == null ? "" : " that are not on its deny list");
+    }
+
     private String allowListEntry() {
         var source = record.entry().source();
-        var name = record.fallbackFrom() == null ? record.entry().cluster() : record.fallbackFrom();
+        var name = accessCluster();
         var cluster = name == null ? null : snapshot.cluster(name);
         var list = cluster == null ? null : cluster.allowList();
-        int index = list == null ? -1 : list.find(source);
-        if (list == null || index < 0) {
+        var allowing = list == null ? null : list.describeEntry(source);
+        if (allowing == null) {
             return source + " was on the allow-list, which has changed since";
         }
-        return source
-                + (kind == Kind.ENDED ? " was on the allow-list; now by " : " is allowed by ")
-                + list.ranges().get(index).text();
+        return source + (kind == Kind.ENDED ? " was on the allow-list; now by " : " is allowed by ") + allowing;
     }
 
     private String director() {

@@ -5,6 +5,7 @@ import static dev.usher.foundation.setting.Keys.text;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.foundation.setting.Key;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpRange;
 import dev.usher.gateway.core.net.TypedIpRange;
 import java.util.HashMap;
@@ -16,11 +17,9 @@ import java.util.Map;
 public final class IpRangeListReader {
 
     public static final String EXPECTED = "an IP address, a range start-end or a CIDR block";
-    private static final int COUNT_MAX = 10_000;
+    public static final int COUNT_MAX = 10_000;
 
-    private record Bounds(Object first, Object last) {}
-
-    private final Map<Bounds, String> textsByBounds = new HashMap<>();
+    private final Map<List<IpAddress>, String> textsByBounds = new HashMap<>();
 
     private IpRangeListReader() {}
 
@@ -34,12 +33,14 @@ public final class IpRangeListReader {
             section.addMistake(key, section.count(key) + " sources (expected: at most " + COUNT_MAX + ")");
             return List.of();
         }
-        return section.valuesWithParserErrors(key, EXPECTED, reader::parse);
+        var ranges = section.valuesWithParserErrors(key, EXPECTED, reader::parse);
+        TypedIpRange.warningsOfMasks(ranges).forEach(warning -> section.addWarning(key, warning));
+        return ranges;
     }
 
     private IpRange parse(String text) {
         var range = TypedIpRange.parse(text);
-        var earlier = textsByBounds.putIfAbsent(new Bounds(range.first(), range.last()), text);
+        var earlier = textsByBounds.putIfAbsent(range.bounds(), text);
         if (earlier != null) {
             throw new IllegalArgumentException(text + ": the same as " + (earlier.equals(text) ? "one above" : earlier)
                     + " (expected: each once)");

@@ -1,0 +1,116 @@
+package dev.usher.gateway.core.net;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the sources in a row whose columns have no known meaning. Mistakes show only what looks like an address, since
+/// the file may be the wrong one and hold secrets.
+final class SourceCells {
+    /// Also what is mistyped, so that it is reported; but no date, time or MAC address.
+    private static final String ADDRESS_START =
+            "(?:\\d{1,3}\\.\\d{1,3}(?:\\.\\d{1,3}(?!\\d)|/\\d)|\\d\\w{0,8}(?:\\.\\w{1,9}){2}\\.\\d"
+                    + "|(?:\\d{1,3}\\.){1,2}\\*|\\[?(?:[\\p{XDigit}:]{0,40}::|(?:\\p{XDigit}{1,5}:){6}|\\p{XDigit}{4}:\\p{XDigit}{1,4}:))";
+
+    private static final Pattern ADDRESS = Pattern.compile(ADDRESS_START);
+    private static final Pattern RANGE_SIGN = Pattern.compile(" ?(?:\\p{Pd}|\\.\\.| to ) ?(?=" + ADDRESS_START + ")");
+    private static final Pattern UNCLEAR_END = Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*");
+    private static final Pattern SPACES = Pattern.compile("[\\s,;]+");
+    private static final Pattern MASK = Pattern.compile("(255|0)(\\.\\d{1,3}){3}|/\\d{1,3}");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,3}");
+
+    private SourceCells() {}
+
+    static boolean beginsWithAddress(CharSequence cell) {
+        return ADDRESS.matcher(cell).lookingAt();
+    }
+
+    static boolean hasAddress(String cell) {
+        return ADDRESS.matcher(cell).find();
+    }
+
+    /// The cells that are not empty; one that has more than a source gives its words.
+    static List<String> words(List<String> cells) {
+        var words = new ArrayList<String>();
+        for (var cell : cells) {
+            if (SPACES.matcher(cell).find() && beginsWithAddress(cell) && parseOrNull(cell) == null) {
+                var text = SPACES.matcher(cell.split("#", 2)[0]).replaceAll(" ").strip();
+                words.addAll(
+                        UNCLEAR_END.matcher(text).matches()
+                                ? List.of(text)
+                                : List.of(
+                                        RANGE_SIGN.matcher(text).replaceAll("-").split(" ")));
+            } else if (!cell.isEmpty()) {
+                words.add(cell);
+            }
+        }
+        return words;
+    }
+
+    /// One source with any labels, or several without a label.
+    static List<IpRange> sources(List<String> words) {
+        var addresses = words.stream()
+                .filter(word -> beginsWithAddress(word) || MASK.matcher(word).matches())
+                .toList();
+        if (addresses.isEmpty()) {
+            throw noSource();
+        }
+        var first = TypedIpRange.parse(addresses.getFirst());
+        if (addresses.size() == 1) {
+            int next = words.indexOf(addresses.getFirst()) + 1;
+            checkNoPrefixLength(first, next < words.size() ? words.get(next) : "");
+            return List.of(first);
+        }
+        boolean masked = addresses.stream().skip(1).anyMatch(MASK.asMatchPredicate());
+        if (masked && addresses.size() == 2 && first.isOneAddress()) {
+            return List.of(withMask(first.text(), addresses.getLast()));
+        }
+        if (masked || addresses.size() < words.size()) {
+            throw severalAddresses(first);
+        }
+        return addresses.stream().map(TypedIpRange::parse).toList();
+    }
+
+    /// @param mask a netmask, or a prefix length with or without its slash
+    static IpRange withMask(String address, String mask) {
+        if (!isMask(mask) && !beginsWithAddress(mask)) {
+            throw new IllegalArgumentException(TypedIpRange.parse(address).text()
+                    + ": no mask in its column (expected: one such as 255.255.255.0 or 24)");
+        }
+        return TypedIpRange.parse(address + (mask.startsWith("/") ? "" : "/") + mask);
+    }
+
+    static boolean isMask(String cell) {
+        return MASK.matcher(cell).matches() || NUMBER.matcher(cell).matches();
+    }
+
+    static IllegalArgumentException noSource() {
+        return new IllegalArgumentException(
+                "no source (expected: an IP address, a range start-end or a CIDR block at the start of a cell, or"
+                        + " # before a comment; host names are not looked up)");
+    }
+
+    static IllegalArgumentException severalAddresses(IpRange first) {
+        return new IllegalArgumentException(
+                first.text() + " and a further address (expected: one source on each line, a range as start-end, or"
+                        + " a header such as start,end or address,mask)");
+    }
+
+    private static void checkNoPrefixLength(IpRange source, String next) {
+        var block = NUMBER.matcher(next).matches() ? parseOrNull(source.text() + "/" + next) : null;
+        if (block != null && !block.isOneAddress()) {
+            throw new IllegalArgumentException(
+                    source.text() + " and " + next + " can mean one address or a block (expected: " + block.text()
+                            + ", or a header such as address,prefix or address,site)");
+        }
+    }
+
+    static @Nullable IpRange parseOrNull(String text) {
+        try {
+            return TypedIpRange.parse(text);
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.usher.gateway.core.net;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Splits the text of a list into rows and cells, as RFC 4180 quotes them, and drops comments. It holds one row at a
+/// time. *Confined to one thread.*
+final class SourceRows {
+    private static final int CHARACTERS_MAX = 64 << 20;
+    private static final int ROW_CHARACTERS_MAX = 1 << 20;
+    private static final int END = -1;
+    private static final String ANY_DELIMITER = "\t;,|";
+
+    private final Reader in;
+    private final char[] buffer = new char[8192];
+    private int position;
+    private int limit;
+    private int characters;
+    private int rowStart;
+    private int nextLine = 1;
+    private int line;
+    private String delimiters = ANY_DELIMITER;
+    private int firstDelimiter;
+
+    SourceRows(Reader in) {
+        this.in = in;
+    }
+
+    /// The cells of the next row, without the spaces around them; null after the last row.
+    @Nullable
+    List<String> next() throws IOException {
+        if (peek() == END) {
+            return null;
+        }
+        line = nextLine;
+        rowStart = characters;
+        var cells = new ArrayList<>(List.of(cell(true)));
+        firstDelimiter = take();
+        for (int after = firstDelimiter; !endsLine(after); after = take()) {
+            cells.add(cell(hasAnyDelimiter()));
+        }
+        return cells;
+    }
+
+    /// The line on which the last row began.
+    int line() {
+        return line;
+    }
+
+    /// From now on, only the delimiter of the last row separates cells.
+    void keepDelimiter() {
+        if (!endsLine(firstDelimiter)) {
+            delimiters = Character.toString(firstDelimiter);
+        }
+    }
+
+    /// Whether the first cell ended at a semicolon that no header has made the delimiter.
+    boolean hasUndeclaredSemicolon() {
+        return firstDelimiter == ';' && hasAnyDelimiter();
+    }
+
+    private boolean hasAnyDelimiter() {
+        return delimiters.equals(ANY_DELIMITER);
+    }
+
+    /// A comment may also follow an address. After other words, as in `Store #12`, the sign is text.
+    private String cell(boolean mayBeComment) throws IOException {
+        var cell = new StringBuilder();
+        while (!endsLine(peek()) && delimiters.indexOf(peek()) < 0) {
+            int c = take();
+            if (c == '"' && cell.isEmpty()) {
+                readQuoted(cell);
+            } else if ((c == '#' || (c == '/' && peek() == '/'))
+                    && (cell.isEmpty() ? mayBeComment : SourceCells.beginsWithAddress(cell))) {
+                while (!endsLine(peek())) {
+                    take();
+                }
+            } else if (!cell.isEmpty() || " \t'=".indexOf(c) < 0) {
+                // Spreadsheets mark a text by a leading ' or =.
+                append(cell, c);
+            }
+        }
+        var text = cell.toString().strip();
+        return text.endsWith("'") ? text.substring(0, text.length() - 1) : text;
+    }
+
+    private void readQuoted(StringBuilder cell) throws IOException {
+        int c = take();
+        for (; c != END && (c != '"' || peek() == '"'); c = take()) {
+            append(cell, c == '"' ? take() : c);
+        }
+        // A stray quote would hide the rows up to the next one.
+        int lineEnd = cell.indexOf("\n");
+        if (c == END || (lineEnd >= 0 && SourceCells.hasAddress(cell.substring(lineEnd)))) {
+            throw new IllegalArgumentException("a quote stays open (expected: its end on the same line)");
+        }
+    }
+
+    /// Leaves out invisible characters, such as a byte order mark.
+    private static void append(StringBuilder cell, int c) {
+        if (Character.getType(c) != Character.FORMAT) {
+            cell.append((char) c);
+        }
+    }
+
+    private static boolean endsLine(int c) {
+        return c == '\n' || c == '\r' || c == END;
+    }
+
+    /// Gives one line feed for any end of a line, and a plain space for any other space.
+    private int take() throws IOException {
+        int c = peek();
+        if (c == END) {
+            return END;
+        }
+        position++;
+        if (++characters > CHARACTERS_MAX || characters - rowStart > ROW_CHARACTERS_MAX) {
+            throw new IllegalArgumentException("too long (expected: at most " + ROW_CHARACTERS_MAX
+                    + " characters in a row, and " + CHARACTERS_MAX + " in all)");
+        }
+        if (!endsLine(c)) {
+            return Character.isSpaceChar(c) ? ' ' : c;
+        }
+        if (c == '\r' && peek() == '\n') {
+            position++;
+        }
+        nextLine++;
+        return '\n';
+    }
+
+    private int peek() throws IOException {
+        while (position == limit) {
+            position = 0;
+            limit = in.read(buffer);
+        }
+        return limit == END ? END : buffer[position];
+    }
+}
