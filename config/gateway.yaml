@@ -520,8 +520,12 @@ clusters:
         enabled: true
         # Allowed IP addresses, ranges, CIDR blocks. Default: [].
         sources: [10.0.0.0/8, 192.0.2.10-192.0.2.20, 203.0.113.7, "2001:db8::/32"]
+        # A file with further ones; see docs/traffic/access.md. Default: none.
+        # sources_file: branches.txt
       # Sources that are refused, whatever the allow-list and the tokens say. Default: [].
       deny: [10.66.0.0/16]
+      # A file with further ones. Default: none.
+      # deny_file: blocked.txt
       # By access token.
       tokens:
         # Default: false.

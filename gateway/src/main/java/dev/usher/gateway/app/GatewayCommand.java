@@ -14,6 +14,7 @@ import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
+import dev.usher.gateway.app.reload.SourceFileWatcher;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.warmup.WarmUp;
@@ -138,9 +139,24 @@ final class GatewayCommand extends BaseCommand {
     }
 
     private GatewayConfiguration load(Path file) {
-        var loaded = GatewayConfiguration.loadToRun(file);
+        var loaded = loadAtRest(file);
         var warnings = loaded.warnings().stream().filter(each -> givenFile != null || !GatewayFlags.isNoted(each));
         return withWarnings(new LoadedConfig<>(loaded.value(), warnings.toList()));
+    }
+
+    private LoadedConfig<GatewayConfiguration> loadAtRest(Path file) {
+        var loaded = GatewayConfiguration.loadToRun(file);
+        var wait = SourceFileWatcher.waitAtStart(
+                loaded.value().clusters(), context().ticker().epochMillis());
+        if (wait.isZero()) {
+            return loaded;
+        }
+        try {
+            context().sleeper().sleep(wait);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return GatewayConfiguration.loadToRun(file);
     }
 
     private int run(Path file, Runnable afterStop) throws IOException {
@@ -155,7 +171,7 @@ final class GatewayCommand extends BaseCommand {
         if (configuration.gateway().warmUp() && isWarmUpAllowed() && warmUp(configuration, afterStop)) {
             // An edit during the warm-up, such as the removal of a token, must not be undone for a moment.
             watcher = new ConfigurationFileWatcher(file);
-            configuration = GatewayConfiguration.loadToRun(file).value();
+            configuration = loadAtRest(file).value();
             prepareProcess(file, configuration);
         }
         var systemd = SystemdNotifier.fromEnvironment();

@@ -264,7 +264,7 @@ class ClusterSettingsIT extends BrowserTestCase {
         second.save(1);
 
         assertThat(api().get(path).getJsonObject("access")).isEqualTo(new JsonObject("""
-                {"restriction": {"enabled": true, "sources": ["10.0.0.2", "10.0.0.3"]},
+                {"restriction": {"enabled": true, "sources": ["10.0.0.2", "10.0.0.3"]}, "deny": [],
                  "tokens": {"enabled": true, "issuers": []}}"""));
         assertThat(first.row("10.0.0.3")).containsText("Single address");
         first.assertAccessibleAndFitsAPhone();

@@ -30,6 +30,7 @@ public final class ApiVerbs {
                 new RotateCommand(),
                 new WaitCommand(),
                 new PoolCommand(),
+                new SourcesCommand(),
                 new ClusterCommand.DownloadConfig(),
                 new DrainCommand(),
                 new DrainCommand.Undrain(),

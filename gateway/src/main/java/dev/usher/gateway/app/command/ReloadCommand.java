@@ -64,6 +64,8 @@ public final class ReloadCommand extends BaseCommand {
         return switch (result.outcome()) {
             case APPLIED -> report("Reloaded: " + String.join(", ", result.lines()) + ".");
             case CERTIFICATES_UNUSABLE -> fail(result, "The configuration is reloaded, but not these certificates.");
+            case LISTS_UNUSABLE ->
+                fail(result, "The configuration is reloaded, but the last good lists stay in force.");
             case REFUSED -> refuse(result, "");
             case NEEDS_NEW_PROCESS ->
                 orReplace

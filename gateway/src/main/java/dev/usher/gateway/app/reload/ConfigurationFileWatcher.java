@@ -82,7 +82,7 @@ public final class ConfigurationFileWatcher {
         return fingerprints;
     }
 
-    private static Object fingerprint(Path file) {
+    static Object fingerprint(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return Arrays.asList(attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());

@@ -38,6 +38,7 @@ public final class ConfigurationReloader implements AutoCloseable {
     private static final String NO_CHANGE = "nothing changed in the file";
 
     private final ConfigurationFileWatcher watcher;
+    private final SourceFileWatcher sourceFiles;
     private final ConfigurationApplier applier;
     private final GatewayMeters meters;
     private final Ticker ticker;
@@ -51,6 +52,10 @@ public final class ConfigurationReloader implements AutoCloseable {
     private @Nullable CertificateLoadException certificateProblem;
 
     private volatile ConfigurationLoadStatus status;
+    private volatile List<String> listProblems = List.of();
+
+    /// Whether the lists of `sourceFiles` may differ from those of `current`.
+    private boolean listsChanged;
 
     /// Applies a configuration whose changes need no restart.
     public interface ConfigurationApplier {
@@ -67,6 +72,7 @@ public final class ConfigurationReloader implements AutoCloseable {
             Ticker ticker) {
         this.watcher = watcher;
         this.current = current;
+        this.sourceFiles = new SourceFileWatcher(current.clusters(), ticker);
         this.applier = applier;
         this.meters = meters;
         this.ticker = ticker;
@@ -76,6 +82,7 @@ public final class ConfigurationReloader implements AutoCloseable {
     /// Starts checking the file for changes.
     public void start() {
         new AlignedTimers(Timers.on(thread), ticker).every(CHECK_INTERVAL, () -> {
+            checkSourceFiles(false);
             if (watcher.hasChanged() || (certificateProblem != null && certificateProblem.isOutdated(now()))) {
                 reload();
             }
@@ -88,12 +95,14 @@ public final class ConfigurationReloader implements AutoCloseable {
     public CompletableFuture<ReloadResult> reloadSoon(Runnable first) {
         try {
             return CompletableFuture.supplyAsync(
-                    () -> {
-                        first.run();
-                        watcher.markAsSeen();
-                        return reload();
-                    },
-                    thread);
+                            () -> {
+                                first.run();
+                                watcher.markAsSeen();
+                                checkSourceFiles(true);
+                                return afterRest(reload());
+                            },
+                            thread)
+                    .thenCompose(result -> result);
         } catch (RejectedExecutionException _) {
             return CompletableFuture.completedFuture(
                     new ReloadResult(Outcome.REFUSED, List.of("the gateway is shutting down")));
@@ -102,7 +111,38 @@ public final class ConfigurationReloader implements AutoCloseable {
 
     /// When the active configuration was loaded, and why a later reload was rejected.
     public ConfigurationLoadStatus status() {
-        return status;
+        return status.orProblems(listProblems);
+    }
+
+    /// Applies changed lists without reading the configuration file, which may have a mistake of its own.
+    private void checkSourceFiles(boolean requested) {
+        listsChanged |= sourceFiles.check(requested);
+        var problems = sourceFiles.problems();
+        try {
+            if (listsChanged) {
+                var next = current.withSourceFiles(sourceFiles);
+                var changes = String.join(
+                        ", ", ConfigurationDifference.between(current, next).reloadable());
+                apply(next, changes);
+                LOG.log(Level.INFO, "files of sources reloaded: {0}", changes);
+            }
+        } catch (IOException | CertificateLoadException problem) {
+            problems = List.of(String.valueOf(problem.getMessage()));
+        }
+        listProblems = problems;
+    }
+
+    /// Whoever asks for a reload gets the answer when removed sources have left their lists.
+    private CompletableFuture<ReloadResult> afterRest(ReloadResult result) {
+        if (!sourceFiles.awaitsRest()) {
+            return CompletableFuture.completedFuture(result.withUnusableLists(listProblems));
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    checkSourceFiles(false);
+                    return result.withUnusableLists(listProblems);
+                },
+                task -> Timers.on(thread).after(SourceFileWatcher.REST, task));
     }
 
     private Instant now() {
@@ -117,7 +157,8 @@ public final class ConfigurationReloader implements AutoCloseable {
     private ReloadResult reload() {
         setCertificateProblem(null);
         try {
-            return applyIfReloadable(GatewayConfiguration.loadToRun(watcher.file(), IssuerFiles::problems));
+            return applyIfReloadable(
+                    GatewayConfiguration.loadToRun(watcher.file(), IssuerFiles::problems, sourceFiles));
         } catch (ConfigException mistakes) {
             return reject(
                     Outcome.REFUSED,
@@ -152,10 +193,7 @@ public final class ConfigurationReloader implements AutoCloseable {
         } else {
             CertificateLoadException.throwIfAny(
                     DirectorAuthorities.refusals(current.clusters(), next.clusters(), now()));
-            applier.apply(next);
-            current = next;
-            withoutChange = changes + "; already applied at "
-                    + Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.SECONDS);
+            apply(next, changes);
         }
         status = new ConfigurationLoadStatus(nowMillis, null);
         LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
@@ -164,6 +202,14 @@ public final class ConfigurationReloader implements AutoCloseable {
                 Outcome.APPLIED,
                 List.of(changes),
                 loaded.warnings().stream().map(String::valueOf).toList());
+    }
+
+    private void apply(GatewayConfiguration next, String changes) throws IOException, CertificateLoadException {
+        applier.apply(next);
+        current = next;
+        sourceFiles.watch(next.clusters());
+        listsChanged = false;
+        withoutChange = changes + "; already applied at " + now().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private ReloadResult reject(Outcome outcome, List<String> problems) {

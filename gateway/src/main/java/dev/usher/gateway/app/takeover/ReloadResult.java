@@ -14,6 +14,8 @@ public record ReloadResult(Outcome outcome, List<String> lines, List<String> war
         APPLIED,
         /// The file was applied, but the files of some certificates cannot be used.
         CERTIFICATES_UNUSABLE,
+        /// The file was applied, but some files of sources cannot be used.
+        LISTS_UNUSABLE,
         NEEDS_NEW_PROCESS,
         REFUSED
     }
@@ -28,9 +30,15 @@ public record ReloadResult(Outcome outcome, List<String> lines, List<String> war
     }
 
     public ReloadResult withUnusableCertificates(List<String> problems) {
-        return outcome == Outcome.APPLIED && !problems.isEmpty()
-                ? new ReloadResult(Outcome.CERTIFICATES_UNUSABLE, problems, warnings)
-                : this;
+        return withProblems(Outcome.CERTIFICATES_UNUSABLE, problems);
+    }
+
+    public ReloadResult withUnusableLists(List<String> problems) {
+        return withProblems(Outcome.LISTS_UNUSABLE, problems);
+    }
+
+    private ReloadResult withProblems(Outcome partial, List<String> problems) {
+        return outcome == Outcome.APPLIED && !problems.isEmpty() ? new ReloadResult(partial, problems, warnings) : this;
     }
 
     JsonObject toJson() {

@@ -13,6 +13,8 @@ import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ManagementMode;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.SourceFile;
 import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
@@ -47,6 +49,11 @@ public final class SnapshotBuilder {
     /// By the allow-lists that they join, which may be too long to be joined again at each change of a token.
     private final Map<List<IpAllowList>, IpAllowList> unions = new HashMap<>();
 
+    private record ListWithFile(List<IpRange> sources, SourceFile file) {}
+
+    /// The same for the look-ups of files.
+    private final Map<ListWithFile, IpAllowList> lookups = new HashMap<>();
+
     private final String localZone;
 
     /// @param localZone the gateway's zone; empty for none
@@ -74,6 +81,9 @@ public final class SnapshotBuilder {
             clusters.put(settings.name(), cluster);
         }
         converted = next;
+        lookups.values()
+                .removeIf(list -> clusters.values().stream()
+                        .noneMatch(cluster -> list.equals(cluster.allowList()) || list.equals(cluster.denyList())));
         forgetUnusedVerifiers(declaredClusters);
         var listeners = new HashMap<ListenerName, ListenerPolicy>();
         declaredListeners.forEach(settings -> listeners.put(settings.name(), listener(settings, clusters)));
@@ -120,8 +130,9 @@ public final class SnapshotBuilder {
     }
 
     private Cluster cluster(ClusterSettings settings) {
-        var restriction = settings.access().restriction();
-        var tokens = settings.access().tokens();
+        var access = settings.access();
+        var restriction = access.restriction();
+        var tokens = access.tokens();
         var policies = settings.policies();
         return new Cluster(
                 settings.name(),
@@ -129,16 +140,20 @@ public final class SnapshotBuilder {
                 settings.directors().stream()
                         .map(director -> director(settings, director))
                         .toList(),
-                restriction.enabled() ? IpAllowList.of(restriction.sources()) : null,
-                settings.access().deny().isEmpty()
-                        ? null
-                        : IpAllowList.of(settings.access().deny()),
+                restriction.enabled() ? lookup(restriction.sources(), restriction.sourcesFile()) : null,
+                access.deny().isEmpty() && access.denyFile() == null ? null : lookup(access.deny(), access.denyFile()),
                 tokens.enabled(),
                 TokenDigestIndex.of(
                         tokens.list().stream().map(SnapshotBuilder::token).toList(), tokens.revoked()),
                 tokens.issuers(),
                 policies,
                 services(policies));
+    }
+
+    private IpAllowList lookup(List<IpRange> sources, @Nullable SourceFile file) {
+        return file == null
+                ? IpAllowList.of(sources)
+                : lookups.computeIfAbsent(new ListWithFile(sources, file), _ -> IpAllowList.of(sources, file));
     }
 
     private Map<ServiceName, Cluster.Service> services(ClusterPolicies policies) {

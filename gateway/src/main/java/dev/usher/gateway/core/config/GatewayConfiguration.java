@@ -23,7 +23,9 @@ import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
+import dev.usher.gateway.core.config.shared.SourceFileReader;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.SourceFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +102,16 @@ public record GatewayConfiguration(
         clusters = List.copyOf(clusters);
     }
 
+    /// With what `reader` gives for the files of sources. A cluster that this does not change stays the same object.
+    public GatewayConfiguration withSourceFiles(SourceFileReader reader) {
+        var changed = clusters.stream().map(cluster -> {
+            var access = cluster.access().withFiles(reader);
+            return access.equals(cluster.access()) ? cluster : cluster.withAccess(access);
+        });
+        return new GatewayConfiguration(
+                gateway, admin, metricsAddress, control, store, log, tracing, listeners, changed.toList());
+    }
+
     /// The clusters that a listener's routes lead to and that the file does not declare; they must be
     /// in the store.
     public SortedSet<ClusterName> clustersNotInFile(ListenerSettings listener) {
@@ -121,7 +133,19 @@ public record GatewayConfiguration(
 
     /// Also warns of the files of issuers. A start does not wait for that: it reads them later, and logs what fails.
     public static LoadedConfig<GatewayConfiguration> loadToRun(Path file, IssuerFileCheck issuerFiles) {
-        return ConfigReader.read(file, root -> read(root, DNS_WAIT, issuerFiles));
+        return loadToRun(file, issuerFiles, SourceFile::read);
+    }
+
+    /// The same for a gateway that runs, and has some files of sources in force.
+    public static LoadedConfig<GatewayConfiguration> loadToRun(
+            Path file, IssuerFileCheck issuerFiles, SourceFileReader sourceFiles) {
+        return ConfigReader.read(
+                file,
+                root -> KEYS.read(
+                        root,
+                        new ConfigUniquenessChecker(),
+                        new CrossSectionChecks(DNS_WAIT, issuerFiles),
+                        sourceFiles));
     }
 
     /// @param folder relative paths in `text` are relative to it

@@ -1208,6 +1208,31 @@ paths:
         "409": {$ref: "#/components/responses/Conflict"}
         "422": {$ref: "#/components/responses/Invalid"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /read-sources:
+    post:
+      operationId: readSources
+      summary: Read a list of sources from a text
+      description: Takes lines, comments and tables, as `usher sources -f` does, and changes nothing.
+      tags: [Access]
+      x-permissions: [CLUSTER_CREATE, CLUSTER_UPDATE]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false, required: [text], properties: {text: {type: string}}}
+            example: {text: "site,network,mask\nBerlin,10.1.0.0,255.255.255.0"}
+      responses:
+        "200":
+          description: Each source once, in its clean form
+          content:
+            application/json:
+              schema: {type: object, required: [sources], properties: {sources: {type: array, items: {type: string}}}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
   /clusters/{name}/access-restriction:
     parameters:
       - {$ref: "#/components/parameters/Cluster"}
@@ -2442,12 +2467,22 @@ components:
         changed: {type: boolean, readOnly: true}
         lockout: {$ref: "#/components/schemas/Lockout"}
         warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}, readOnly: true}
+        sources_file: {$ref: "#/components/schemas/SourceFile"}
         # keys of cluster.access.restriction
+    SourceFile:
+      type: object
+      description: A file with further sources. Only a cluster of the gateway's own file can have one
+      readOnly: true
+      required: [path, count]
+      properties:
+        path: {type: string}
+        count: {type: integer, description: How many of its sources are in force}
     Access:
       type: object
       additionalProperties: false
       properties:
         restriction: {$ref: "#/components/schemas/Restriction"}
+        deny_file: {$ref: "#/components/schemas/SourceFile"}
         tokens:
           type: object
           additionalProperties: false

@@ -55,6 +55,7 @@ class AuthorisationIT {
             Map.entry("GET /clusters/{name}/config", "CLUSTER_READ"),
             Map.entry("GET /clusters/{name}/access-restriction", "CLUSTER_READ"),
             Map.entry("PUT /clusters/{name}/access-restriction", "CLUSTER_UPDATE"),
+            Map.entry("POST /read-sources", "CLUSTER_CREATE or CLUSTER_UPDATE"),
             Map.entry("GET /clusters/{name}/tokens", "CLUSTER_READ"),
             Map.entry("POST /clusters/{name}/tokens", "CLUSTER_UPDATE"),
             Map.entry("POST /clusters/{name}/import-tokens", "CLUSTER_UPDATE"),

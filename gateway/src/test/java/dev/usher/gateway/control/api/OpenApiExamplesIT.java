@@ -71,6 +71,7 @@ class OpenApiExamplesIT {
             "getClusterConfig",
             "getRestriction",
             "putRestriction",
+            "readSources",
             "createToken",
             "listTokens",
             "getToken",

@@ -12,6 +12,7 @@ import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.api.resource.cluster.ClusterApiHandlers;
 import dev.usher.gateway.control.api.resource.cluster.DirectorApiHandlers;
+import dev.usher.gateway.control.api.resource.cluster.SourceListApiHandler;
 import dev.usher.gateway.control.api.resource.cluster.TokenApiHandlers;
 import dev.usher.gateway.control.api.resource.device.DeviceAccountApiHandler;
 import dev.usher.gateway.control.api.resource.device.DeviceApiHandlers;
@@ -58,6 +59,7 @@ final class ApiOperationTable {
                 new StatusApiHandler(vertx, reader, dependencies, new SteadyClock(dependencies.ticker())).operation());
         operations.add(get("/openapi.yaml", OperationAccessRule.ANY_USER, immediate(_ -> OpenApiYaml.RESPONSE)));
         operations.add(new EventStreamApiHandler(vertx, dependencies.events(), authentication).operation());
+        operations.add(new SourceListApiHandler(vertx).operation());
         operations.add(new RebalanceApiHandler(vertx, dependencies).operation());
         operations.addAll(new DrainApiHandlers(vertx, dependencies).operations());
         operations.addAll(new ClusterApiHandlers(reader, store).operations());

@@ -1,41 +1,64 @@
 package dev.usher.gateway.core.config.cluster;
 
+import dev.usher.foundation.setting.Key;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.gateway.core.config.shared.SourceFileReader;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
 import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.SourceFile;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Which source addresses and access tokens may use a cluster.
 ///
 /// @param deny the sources that are refused, whatever `restriction` and `tokens` say
-public record ClusterAccessSettings(Restriction restriction, List<IpRange> deny, Tokens tokens) {
+public record ClusterAccessSettings(
+        Restriction restriction,
+        List<IpRange> deny,
+        @Nullable SourceFile denyFile,
+        Tokens tokens) {
 
     /// Restricts a cluster to some source addresses.
     ///
     /// @param sources the allowed ones; none of them with `enabled` rejects every address
-    public record Restriction(boolean enabled, List<IpRange> sources) {
+    public record Restriction(
+            boolean enabled,
+            List<IpRange> sources,
+            @Nullable SourceFile sourcesFile) {
 
+        /// The keys of the API, which names no files.
         public static final Section<Restriction> KEYS = Section.of(
-                Restriction.class,
-                Keys.bool("enabled", false)
-                        .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
-                                + " clients are refused."),
-                IpRangeListReader.key("sources").removable().doc("Allowed IP addresses, ranges, CIDR blocks."));
+                        Restriction.class,
+                        Keys.bool("enabled", false)
+                                .doc("Whether the allow-list is in force. If it is, and `sources` is empty, all"
+                                        + " clients are refused."),
+                        IpRangeListReader.key("sources").removable().doc("Allowed IP addresses, ranges, CIDR blocks."))
+                .fixed("sourcesFile", null);
+
+        private static final Key<SourceFile> FILE = SourceFileReader.key("sources_file", false)
+                .doc("A file with up to 200,000 further allowed sources. It is read again when it changes.");
+
+        private static final Section<Restriction> FILE_KEYS =
+                KEYS.with(FILE).derive("sourcesFile", values -> values.find(FILE));
 
         public Restriction {
             sources = List.copyOf(sources);
         }
 
+        public Restriction(boolean enabled, List<IpRange> sources) {
+            this(enabled, sources, null);
+        }
+
         public boolean admitsNobody() {
-            return enabled && sources.isEmpty();
+            return enabled && sources.isEmpty() && sourcesFile == null;
         }
 
         public boolean ignoresSources() {
-            return !enabled && !sources.isEmpty();
+            return !enabled && (!sources.isEmpty() || sourcesFile != null);
         }
     }
 
@@ -75,11 +98,13 @@ public record ClusterAccessSettings(Restriction restriction, List<IpRange> deny,
         }
     }
 
-    static final Section<ClusterAccessSettings> KEYS = keys(Tokens.KEYS);
+    static final Section<ClusterAccessSettings> KEYS = keys(Restriction.FILE_KEYS, Tokens.KEYS);
 
     /// In the API, tokens have operations of their own.
-    static final Section<ClusterAccessSettings> API_KEYS =
-            keys(Tokens.KEYS.without("list").with(IssuerSettings.IN_API));
+    static final Section<ClusterAccessSettings> API_KEYS = keys(
+                    Restriction.KEYS, Tokens.KEYS.without("list").with(IssuerSettings.IN_API))
+            .without("deny_file")
+            .fixed("denyFile", null);
 
     /// The allow-list and the deny list alone, to be read over a base.
     public static final Section<ClusterAccessSettings> SOURCE_KEYS = API_KEYS.without("tokens");
@@ -90,29 +115,43 @@ public record ClusterAccessSettings(Restriction restriction, List<IpRange> deny,
         deny = List.copyOf(deny);
     }
 
+    /// Without a file of denied sources.
+    public ClusterAccessSettings(Restriction restriction, List<IpRange> deny, Tokens tokens) {
+        this(restriction, deny, null, tokens);
+    }
+
     /// Without a deny list.
     public ClusterAccessSettings(Restriction restriction, Tokens tokens) {
         this(restriction, List.of(), tokens);
     }
 
     public ClusterAccessSettings withRestriction(Restriction value) {
-        return new ClusterAccessSettings(value, deny, tokens);
+        return new ClusterAccessSettings(value, deny, denyFile, tokens);
+    }
+
+    /// With what `reader` gives for its files.
+    public ClusterAccessSettings withFiles(SourceFileReader reader) {
+        var allowed = restriction.sourcesFile == null ? null : reader.read(restriction.sourcesFile.path(), false);
+        var denied = denyFile == null ? null : reader.read(denyFile.path(), true);
+        return new ClusterAccessSettings(
+                new Restriction(restriction.enabled, restriction.sources, allowed), deny, denied, tokens);
     }
 
     /// The same restriction with other tokens.
     public ClusterAccessSettings withTokens(List<AccessTokenSettings> list, Map<TokenDigest, TokenName> revoked) {
-        return new ClusterAccessSettings(restriction, deny, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
+        return new ClusterAccessSettings(
+                restriction, deny, denyFile, new Tokens(tokens.enabled, list, tokens.issuers, revoked));
     }
 
     public ClusterAccessSettings withIssuers(List<IssuerSettings> issuers) {
         return new ClusterAccessSettings(
-                restriction, deny, new Tokens(tokens.enabled, tokens.list, issuers, tokens.revoked));
+                restriction, deny, denyFile, new Tokens(tokens.enabled, tokens.list, issuers, tokens.revoked));
     }
 
-    private static Section<ClusterAccessSettings> keys(Section<Tokens> tokens) {
+    private static Section<ClusterAccessSettings> keys(Section<Restriction> restriction, Section<Tokens> tokens) {
         return Section.of(
                 ClusterAccessSettings.class,
-                Keys.section("restriction", Restriction.KEYS)
+                Keys.section("restriction", restriction)
                         .merged()
                         .doc("The allow-list, which admits clients by their source address."),
                 IpRangeListReader.key("deny")
@@ -120,6 +159,8 @@ public record ClusterAccessSettings(Restriction restriction, List<IpRange> deny,
                         .tagged(Since.level(8))
                         .doc("IP addresses, ranges and CIDR blocks that are refused, whatever the allow-list and"
                                 + " the tokens say."),
+                SourceFileReader.key("deny_file", true)
+                        .doc("A file with up to 200,000 further denied sources. It is read again when it changes."),
                 Keys.section("tokens", tokens).merged().doc("The access tokens of the cluster."));
     }
 }

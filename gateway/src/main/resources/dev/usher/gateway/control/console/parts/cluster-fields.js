@@ -1,15 +1,12 @@
 // The settings that both the wizard and the tabs of a cluster have, and their parts of the API's requests.
-import { date, number } from '../format.js';
+import { date } from '../format.js';
 import { html, nothing } from '../lit.js';
-import { button, notice, setting } from '../ui/elements.js';
-import { icon } from '../ui/icons.js';
+import { notice, setting } from '../ui/elements.js';
 import { checkbox, field } from '../ui/form.js';
+import { ALLOWED, sourceEditor, sourcesToSave } from './source-list.js';
 
-export const SOURCES = '/access/restriction/sources';
+export const SOURCES = ALLOWED.pointer;
 export const EXPIRIES = { '1_month': '1 month', '3_months': '3 months', '1_year': '1 year', unlimited: 'Unlimited' };
-
-export const SOURCES_SHOWN = 50;
-const SOURCE_EXAMPLES = { address: '203.0.113.7', range: '192.0.2.10-192.0.2.20', 'CIDR block': '10.0.0.0/8' };
 
 /** `tls` is what the cluster has now, if it exists. */
 export function tlsSection(form, { type, name, tls }) {
@@ -103,15 +100,6 @@ export const healthBody = (form) => ({
 
 export function restrictionSection(form) {
   const enabled = form.get('/access/restriction/enabled');
-  const sources = form.get(SOURCES);
-  if (form.errors.length) form.values.showAllSources = true;
-  const shown = form.get('showAllSources') ? sources : sources.slice(0, SOURCES_SHOWN);
-  const add = (example) => {
-    Object.assign(form.values, { example, showAllSources: true });
-    form.set(SOURCES, [...sources, '']);
-    document.getElementById(form.id(`${SOURCES}/${sources.length}`)).focus();
-  };
-  const adders = Object.entries(SOURCE_EXAMPLES).map(([kind, example]) => button(`Add ${kind}`, () => add(example)));
   return setting(
     'Access restriction',
     'Which addresses may connect. A change applies to open connections too.',
@@ -122,92 +110,10 @@ export function restrictionSection(form) {
         'Enable access restriction',
         enabled ? 'Only these sources can connect' : 'Every address can connect',
       )}
-      ${
-        sources.length
-          ? html`
-              <ul class="sources">
-                ${shown.map((_, index) => sourceRow(form, sources, index))}
-              </ul>
-            `
-          : nothing
-      }
-      ${
-        shown.length < sources.length
-          ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true))
-          : nothing
-      }
-      ${enabled && !form.readOnly ? html`<div class="row">${adders}</div>` : nothing}
-      ${enabled && !sources.some(Boolean) ? notice('warn', 'Without a source, nobody can connect.') : nothing}
+      ${sourceEditor(form, ALLOWED, enabled)}
+      ${enabled && !form.get(SOURCES).some(Boolean) ? notice('warn', 'Without a source, nobody can connect.') : nothing}
     `,
   );
-}
-
-function sourceRow(form, sources, index) {
-  const source = sources[index];
-  const replace = (...texts) => form.set(SOURCES, sources.toSpliced(index, 1, ...texts));
-  const onInput = (text) => form.set(SOURCES, sources.with(index, text), `${SOURCES}/${index}`);
-  const pasteList = (event) => {
-    const texts = event.clipboardData
-      .getData('text')
-      .split(/[\n,;]/)
-      .map((text) => text.trim())
-      .filter(Boolean);
-    if (texts.length < 2 || form.readOnly) return;
-    event.preventDefault();
-    replace(...[source, ...texts].filter(Boolean));
-  };
-  return html`
-    <li @paste=${pasteList}>
-      ${field(form, `${SOURCES}/${index}`, `Source ${index + 1}`, {
-        value: source,
-        onInput,
-        hideLabel: true,
-        placeholder: form.get('example'),
-      })}
-      ${
-        form.readOnly
-          ? nothing
-          : html`
-              <button
-                type="button"
-                class="button quiet square"
-                aria-label="Remove ${source || 'the empty row'}"
-                @click=${() => replace()}
-              >
-                ${icon('remove')}
-              </button>
-            `
-      }
-      <span class="muted wide-only">${describeSource(source)}</span>
-    </li>
-  `;
-}
-
-export const sourceKind = (source) =>
-  source.includes('/') ? 'CIDR block' : source.includes('-') ? 'Range' : 'Single address';
-
-/** How many addresses a source has; null for a range of IPv6 addresses, and for an incomplete IPv4 address. */
-export function addressCount(source) {
-  const ipv6 = source.includes(':');
-  if (!ipv6 && !source.split('-').every((part) => /^\s*(\d+\.){3}\d/.test(part))) return null;
-  if (source.includes('/')) {
-    const hostBits = (ipv6 ? 128 : 32) - parseInt(source.split('/')[1]);
-    return hostBits > 32 ? html`2<sup>${hostBits}</sup>` : hostBits >= 0 ? number(2 ** hostBits) : null;
-  }
-  if (!source.includes('-')) return '1';
-  const [first, last] = source
-    .split('-')
-    .map((end) => end.split('.').reduce((value, part) => value * 256 + Number(part), 0));
-  return last >= first ? number(last - first + 1) : null;
-}
-
-function describeSource(source) {
-  // Only the gateway reads netmasks and other dashes; once saved, the source has its clean form.
-  if (/\/.*\.|\d\s+\d|[^ -~]/.test(source)) return '';
-  const addresses = addressCount(source);
-  return addresses && addresses !== '1'
-    ? html`${sourceKind(source)}, ${addresses} addresses`
-    : source && sourceKind(source);
 }
 
 export const tokensSection = (form, content, actions) =>
@@ -226,14 +132,7 @@ export const tokensSection = (form, content, actions) =>
     actions,
   );
 
-/** Drops the empty rows from the form too, so that the positions in the API's errors are those on the screen. */
-export function accessBody(form) {
-  form.values[SOURCES] = form
-    .get(SOURCES)
-    .map((source) => source.trim())
-    .filter(Boolean);
-  return {
-    restriction: { enabled: form.get('/access/restriction/enabled'), sources: form.get(SOURCES) },
-    tokens: { enabled: form.get('/access/tokens/enabled') },
-  };
-}
+export const accessBody = (form) => ({
+  restriction: { enabled: form.get('/access/restriction/enabled'), sources: sourcesToSave(form, ALLOWED) },
+  tokens: { enabled: form.get('/access/tokens/enabled') },
+});

@@ -4,19 +4,12 @@ import { capitalised, count, date, isToday, listing, number, size, time } from '
 import { html, nothing } from '../lit.js';
 import { query, redraw } from '../page.js';
 import { isValidToken } from '../parts/cluster-actions.js';
-import {
-  accessBody,
-  addressCount,
-  restrictionSection,
-  sourceKind,
-  SOURCES,
-  SOURCES_SHOWN,
-  tokensSection,
-} from '../parts/cluster-fields.js';
+import { accessBody, restrictionSection, SOURCES, tokensSection } from '../parts/cluster-fields.js';
 import { ClusterForm } from '../parts/cluster-form.js';
 import { clusterPage } from '../parts/cluster-header.js';
 import { issuerSection } from '../parts/issuers.js';
 import { dryRun, pendingLockout } from '../parts/lockout.js';
+import { ALLOWED, DENIED, sourceEditor, sourcesToSave, sourceTable } from '../parts/source-list.js';
 import { askForToken, askToEditToken, askToImport, askToRotate, attributeTexts } from '../parts/token-dialogs.js';
 import { newTokenNotice } from '../ui/copy.js';
 import { button, muted, notice, setting, status, table } from '../ui/elements.js';
@@ -28,12 +21,13 @@ const EXPIRY_WARNING_DAYS = 7;
 const read = ({ access }) => ({
   '/access/restriction/enabled': ['Access restriction', access.restriction.enabled],
   [SOURCES]: ['Sources', access.restriction.sources],
+  [DENIED.pointer]: [DENIED.title, access.deny],
   '/access/tokens/enabled': ['Access tokens', access.tokens.enabled],
 });
 
 export function clusterAccess(name) {
   const path = `/clusters/${name}/tokens`;
-  const form = new ClusterForm(name, read, () => ({ access: accessBody(form) }));
+  const form = new ClusterForm(name, read, () => ({ access: { ...accessBody(form), deny: sourcesToSave(form, DENIED) } }));
   const list = new PagedList(path, 'token', ['search']);
   const created = new Set();
 
@@ -69,9 +63,10 @@ export function clusterAccess(name) {
     const locksOut = form.get('/access/tokens/enabled') && !issuers.length && hasNoValidToken(tokens);
     const warning = locksOut ? notice('warn', 'Without a valid token, every request is refused.') : nothing;
     return form.opened
-      ? [restrictionSection(form), tokensSection(form, [warning, tokenList(tokens)], create)]
+      ? [restrictionSection(form), denySection(form, cluster.access), tokensSection(form, [warning, tokenList(tokens)], create)]
       : [
           restrictionSummary(form, cluster.access.restriction),
+          denySection(form, cluster.access),
           setting(
             'Access tokens',
             enabled ? 'On. Every request needs a valid token.' : 'Off. Requests need no token.',
@@ -102,40 +97,32 @@ export function clusterAccess(name) {
 const hasNoValidToken = (tokens) =>
   tokens && !tokens.filtered && !tokens.next_cursor && !query().cursor && !tokens.items.some(isValidToken);
 
-/** Shows the fields of both sections, with the focus and `value` in one of them. */
-function editButton(form, label, pointer, value, look) {
+/** Shows the fields of all sections, with the focus and `value` in one of them. */
+function editButton(form, label, pointer, value, look, focused = pointer) {
   const open = () => {
     form.opened = true;
     form.set(pointer, value);
-    document.getElementById(form.id(pointer)).focus();
+    document.getElementById(form.id(focused))?.focus();
   };
   return form.readOnly ? nothing : button(label, open, look);
 }
 
-function restrictionSummary(form, { enabled, sources }) {
-  const shown = form.get('showAllSources') ? sources : sources.slice(0, SOURCES_SHOWN);
-  const columns = [
-    ['Source', ({ source }) => source],
-    ['Kind', ({ source }) => sourceKind(source), 'muted grow'],
-    ['Addresses', ({ source }) => addressCount(source) ?? '–', 'number wide-only'],
-  ];
+function denySection(form, { deny, deny_file }) {
+  const [label, fields] = deny.length ? ['Edit deny list', deny] : ['Deny a source…', ['']];
+  return setting(
+    'Deny list',
+    'These sources cannot connect, whatever the restriction and their tokens say.',
+    form.opened ? sourceEditor(form, DENIED, true) : sourceTable(form, DENIED, deny_file, muted('No source is denied.')),
+    form.opened ? nothing : editButton(form, label, DENIED.pointer, fields, '', `${DENIED.pointer}/0`),
+  );
+}
+
+function restrictionSummary(form, { enabled, sources, sources_file }) {
   const none = enabled ? status('warning', 'Without a source, nobody can connect.') : muted('There is no source yet.');
   return setting(
     'Access restriction',
     enabled ? 'On. Only these sources can connect.' : 'Off. Every address can connect.',
-    [
-      sources.length
-        ? table(
-            'Allowed sources',
-            shown.map((source, id) => ({ id, source })),
-            columns,
-            'addresses',
-          )
-        : none,
-      shown.length < sources.length
-        ? button(`Show all ${number(sources.length)}`, () => form.set('showAllSources', true))
-        : nothing,
-    ],
+    sourceTable(form, ALLOWED, sources_file, none),
     enabled || sources.length
       ? editButton(form, 'Edit sources', '/access/restriction/enabled', enabled)
       : editButton(form, 'Restrict access…', '/access/restriction/enabled', true),

@@ -11,6 +11,7 @@ import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
+import dev.usher.gateway.core.net.SourceFile;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,8 @@ final class ClusterConfigurationJsonWriter {
         ClusterPolicies.KEYS.keys().forEach(key -> json.putNull(key.name()));
         SettingsWriter.IN_FORCE.write(ClusterPolicies.KEYS, settings.policies()).forEach(json::put);
         WITH_NULLS.write(KEYS, settings).forEach(json::put);
+        withFile(json.getJsonObject("access"), "deny_file", settings.access().denyFile())
+                .put("restriction", restriction(settings.access().restriction()));
         return json.put("tls", tls(settings.coordination().tls(), cluster.declared()))
                 .put(
                         "created_at",
@@ -44,7 +47,21 @@ final class ClusterConfigurationJsonWriter {
     }
 
     static JsonObject restriction(ClusterAccessSettings.Restriction restriction) {
-        return new JsonObject(WITH_NULLS.write(ClusterAccessSettings.Restriction.KEYS, restriction));
+        var json = new JsonObject(WITH_NULLS.write(ClusterAccessSettings.Restriction.KEYS, restriction));
+        return withFile(json, "sources_file", restriction.sourcesFile());
+    }
+
+    /// The sources of a file are not shown, only their number.
+    private static JsonObject withFile(JsonObject json, String key, @Nullable SourceFile file) {
+        return file == null
+                ? json
+                : json.put(
+                        key,
+                        JsonObject.of(
+                                "path",
+                                file.path().toString(),
+                                "count",
+                                file.sources().size()));
     }
 
     /// Each key of a Director in a cluster, with the value in force.

@@ -1,0 +1,202 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.core.config.shared.IpRangeListReader;
+import dev.usher.gateway.core.net.IpAllowList;
+import dev.usher.gateway.core.net.IpRange;
+import dev.usher.gateway.core.net.SourceListReader;
+import dev.usher.gateway.core.net.TypedIpRange;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher sources add|remove|set CLUSTER`: changes the allow-list or the deny list of a stored cluster.
+@Command(
+        name = "sources",
+        description = "Changes the allow-list or the deny list of a cluster.",
+        subcommands = {SourcesCommand.Add.class, SourcesCommand.Remove.class, SourcesCommand.Replace.class})
+final class SourcesCommand extends BaseCommand.Group {
+
+    abstract static class Change extends ApiCommand {
+        /// An attempt fails only if another change has succeeded, so this many commands can run at once.
+        private static final int ATTEMPTS_MAX = 200;
+
+        private static final int SHOWN_MAX = 20;
+
+        @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
+        String cluster = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "0..*",
+                split = ",",
+                paramLabel = "SOURCE",
+                description = "An address, a range or a CIDR block.")
+        List<String> typed = new ArrayList<>();
+
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                description = "A source on each line, or a table; - for standard input.")
+        @Nullable
+        Path file;
+
+        @Option(names = "--deny", description = "Changes the deny list, and not the allow-list.")
+        boolean deny;
+
+        @Option(names = "--dry-run", description = "Only shows the change, and whom it would refuse.")
+        boolean dryRun;
+
+        /// The sources that the list shall have, perhaps with duplicates.
+        abstract Stream<IpRange> after(List<IpRange> before, List<IpRange> given) throws IOException;
+
+        final String listName() {
+            return "the " + (deny ? "deny list" : "allow-list") + " of " + cluster;
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            var given = given();
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return change(given);
+                } catch (AdminApiException refusal) {
+                    if (refusal.status() != 412 || attempt == ATTEMPTS_MAX) {
+                        throw refusal;
+                    }
+                }
+            }
+        }
+
+        private List<IpRange> given() {
+            if (typed.isEmpty() == (file == null)) {
+                throw wrongUsage("SOURCE: " + (file == null ? "missing" : "given with --file")
+                        + " (expected: either sources or --file)");
+            }
+            if (file == null) {
+                return checked(() -> typed.stream()
+                        .map(TypedText::strip)
+                        .map(TypedIpRange::parse)
+                        .toList());
+            }
+            try (var in = file.toString().equals("-")
+                    ? context().terminal().in()
+                    : SourceListReader.decode(Files.newInputStream(file))) {
+                var sources = SourceListReader.read(in, IpRangeListReader.COUNT_MAX);
+                if (sources.isEmpty() && !deny) {
+                    throw wrongUsage("--file: " + file + " (expected: at least one source)");
+                }
+                return sources;
+            } catch (IOException _) {
+                throw wrongUsage("--file: " + file + " (expected: a readable file)");
+            } catch (IllegalArgumentException mistake) {
+                throw wrongUsage("--file: " + file + ": " + mistake.getMessage());
+            }
+        }
+
+        private Integer change(List<IpRange> given) throws IOException {
+            var path = "/clusters/" + cluster;
+            var current = apiClient().get(path);
+            var before = listOf(current);
+            // The gateway says why a cluster of its file cannot be changed.
+            var after = "yaml".equals(current.getValue("source"))
+                    ? before
+                    : IpRange.distinct(after(before, given).toList());
+            var texts = after.stream().map(IpRange::text).toList();
+            var access =
+                    deny ? JsonObject.of("deny", texts) : JsonObject.of("restriction", JsonObject.of("sources", texts));
+            var changed = apiClient()
+                    .send(
+                            "PATCH",
+                            path + (dryRun ? "?dry_run=true" : ""),
+                            JsonObject.of("access", access),
+                            current.getLong("revision"));
+            AdminApiClient.objects(changed, "warnings")
+                    .forEach(warning -> note("warning: " + warning.getString("detail")));
+            noteStillCovered(without(given, after), after);
+            var difference = signed("-", without(before, after)) + signed("+", without(after, before));
+            var line = difference.isEmpty()
+                    ? listName() + " is unchanged\n"
+                    : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
+            return print(changed, _ -> line);
+        }
+
+        private List<IpRange> listOf(JsonObject current) {
+            var access = current.getJsonObject("access");
+            var texts = deny
+                    ? access.getJsonArray("deny", JsonArray.of())
+                    : access.getJsonObject("restriction").getJsonArray("sources");
+            return texts.stream().map(String::valueOf).map(IpRange::parse).toList();
+        }
+
+        private void noteStillCovered(List<IpRange> removed, List<IpRange> after) {
+            var list = IpAllowList.of(after);
+            removed.stream()
+                    .map(IpRange::first)
+                    .filter(list::contains)
+                    .limit(SHOWN_MAX)
+                    .forEach(address -> note("warning: " + address + " stays on " + listName() + ", within "
+                            + list.describeEntry(address)));
+        }
+
+        private static String signed(String sign, List<IpRange> sources) {
+            return sources.stream()
+                            .limit(SHOWN_MAX)
+                            .map(source -> " " + sign + source.text())
+                            .collect(Collectors.joining())
+                    + (sources.size() > SHOWN_MAX ? " (and " + (sources.size() - SHOWN_MAX) + " more)" : "");
+        }
+    }
+
+    /// However they are written.
+    private static List<IpRange> without(List<IpRange> sources, List<IpRange> others) {
+        var known = others.stream().map(IpRange::bounds).collect(Collectors.toSet());
+        return sources.stream()
+                .filter(source -> !known.contains(source.bounds()))
+                .toList();
+    }
+
+    @Command(name = "add", description = "Adds sources to a list.")
+    static final class Add extends Change {
+        @Override
+        Stream<IpRange> after(List<IpRange> before, List<IpRange> given) {
+            return Stream.concat(before.stream(), given.stream());
+        }
+    }
+
+    @Command(name = "remove", description = "Removes entries from a list.")
+    static final class Remove extends Change {
+        @Override
+        Stream<IpRange> after(List<IpRange> before, List<IpRange> given) throws IOException {
+            var unknown = without(given, before);
+            if (unknown.isEmpty()) {
+                return without(before, given).stream();
+            }
+            var source = unknown.getFirst();
+            var covering = IpAllowList.of(before).describeEntry(source.first());
+            var advice = deny ? "" : "; to refuse it, run usher sources add " + cluster + " --deny " + source.text();
+            throw new IOException(source.text() + " (expected: an entry of " + listName() + ")"
+                    + (covering == null ? "" : ". It overlaps " + covering + advice));
+        }
+    }
+
+    @Command(name = "set", description = "Replaces a list.")
+    static final class Replace extends Change {
+        @Override
+        Stream<IpRange> after(List<IpRange> before, List<IpRange> given) {
+            return given.stream();
+        }
+    }
+}

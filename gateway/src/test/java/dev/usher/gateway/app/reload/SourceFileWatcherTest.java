@@ -1,0 +1,112 @@
+package dev.usher.gateway.app.reload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usher.foundation.configreader.ConfigException;
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.net.IpRange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SourceFileWatcherTest {
+    private final FakeTicker time = new FakeTicker();
+    private final Path folder;
+    private final Path allowed;
+    private final Path denied;
+    private final SourceFileWatcher watcher;
+
+    SourceFileWatcherTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        allowed = Files.writeString(folder.resolve("allowed"), "10.0.0.0/8\n");
+        denied = Files.writeString(folder.resolve("denied"), "10.0.0.1\n10.0.0.2\n");
+        watcher = new SourceFileWatcher(load().clusters(), time);
+    }
+
+    @Test
+    void aFileThatIsRewrittenSlowlyOpensNothing() throws IOException {
+        for (var part : List.of("", "# blocked\n", "10.0.0.2\n", "10.0.0.2\n10.0.0.1\n")) {
+            Files.writeString(denied, part);
+            pass(SourceFileWatcher.REST.minusNanos(1));
+
+            assertThat(inForce(denied)).containsExactlyInAnyOrder("10.0.0.1", "10.0.0.2");
+        }
+    }
+
+    @Test
+    void aNewSourceCountsAtOnceAndARemovedOneLeavesWhenTheFileRests() throws IOException {
+        Files.writeString(denied, "10.0.0.3\n");
+        pass(Duration.ZERO);
+        assertThat(inForce(denied)).containsExactly("10.0.0.3", "10.0.0.1", "10.0.0.2");
+
+        pass(SourceFileWatcher.REST);
+        assertThat(inForce(denied)).containsExactly("10.0.0.3");
+
+        Files.writeString(denied, "");
+        pass(SourceFileWatcher.REST);
+        assertThat(inForce(denied)).isEmpty();
+        assertThat(watcher.problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# none\n", "10.1.0.0/16\n10.2.0\n"})
+    void aMissingEmptiedOrFaultyFileLeavesTheLastListButFailsAStart(String text) throws IOException {
+        Files.writeString(allowed, text);
+        Files.delete(denied);
+
+        pass(SourceFileWatcher.REST);
+
+        assertThat(inForce(allowed)).containsExactly("10.0.0.0/8");
+        assertThat(inForce(denied)).hasSize(2);
+        assertThat(watcher.problems()).hasSize(2);
+        assertThatThrownBy(this::load)
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("sources_file: " + allowed, "deny_file: " + denied + ": no such file");
+    }
+
+    @Test
+    void aStartWaitsOnlyForADenyFileThatWasJustEmptied() throws IOException {
+        assertThat(SourceFileWatcher.waitAtStart(
+                        load().clusters(), denied.toFile().lastModified()))
+                .isZero();
+
+        long emptied = Files.writeString(denied, "").toFile().lastModified();
+
+        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), emptied + 1000))
+                .hasSeconds(2);
+        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), emptied + 4000))
+                .isZero();
+    }
+
+    private void pass(Duration duration) {
+        watcher.check(false);
+        watcher.check(false);
+        time.advance(duration);
+        watcher.check(false);
+    }
+
+    private List<String> inForce(Path file) {
+        return watcher.read(file, file.equals(denied)).sources().stream()
+                .map(IpRange::text)
+                .toList();
+    }
+
+    private GatewayConfiguration load() {
+        return GatewayConfiguration.parse("test", """
+                version: 1
+                listeners: [{name: agents, address: "127.0.0.1:0", target: {cluster: main, service: http}}]
+                clusters:
+                  - name: main
+                    directors: ["127.0.0.1:1"]
+                    access: {restriction: {enabled: true, sources_file: allowed}, deny_file: denied}
+                """, folder, _ -> null).value();
+    }
+}
