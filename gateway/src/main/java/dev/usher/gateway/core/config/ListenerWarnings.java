@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -31,7 +32,10 @@ record ListenerWarnings(ListenerSettings listener, ClusterSettings cluster, Cons
             return;
         }
         if (requirement == TokenRequirement.NOT_REQUIRED) {
-            if (enabled) {
+            // Devices cannot send tokens, so the allow-list is their only possible guard.
+            if (enabled
+                    && (listener.protocol() instanceof HttpListenerSettings
+                            || !cluster.access().restriction().enabled())) {
                 warn(
                         TOKENS,
                         "token",

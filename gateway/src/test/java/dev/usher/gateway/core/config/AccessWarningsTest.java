@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessWarningsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"protocol: udp", "protocol: tcp, framing: syslog"})
+    @ValueSource(strings = {"protocol: udp", "protocol: tcp, framing: auto", "protocol: tcp"})
     void devicesWithoutTokensGiveNoWarningBehindAnAllowList(String protocol) {
         assertThat(warnings(protocol, "{enabled: true, sources: [10.0.0.0/8]}")).doesNotContain("not_required");
         assertThat(warnings(protocol, "{}")).contains("not_required");
