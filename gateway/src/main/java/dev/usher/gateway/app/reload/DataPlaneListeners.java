@@ -1,12 +1,16 @@
 package dev.usher.gateway.app.reload;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ProcessFiles;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.server.BoundListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -101,7 +105,29 @@ public final class DataPlaneListeners implements AutoCloseable {
     @Override
     public synchronized String toString() {
         return configured.stream()
-                .map(listener -> listener.name() + " on " + listener.address())
+                .map(listener -> listener.name() + " on " + listener.address()
+                        + families(listener.address(), listener.protocol() instanceof UdpListenerSettings, hasIpv6()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /// The IP versions that a wildcard takes, which differ between TCP and UDP; empty for any other address.
+    static String families(HostAndPort address, boolean udp, boolean hasIpv6) {
+        if (!address.isWildcard()) {
+            return "";
+        }
+        if (!hasIpv6) {
+            return " (IPv4 only)";
+        }
+        return udp && !address.host().contains(":")
+                ? " (IPv4 only, [::]:" + address.port() + " takes IPv6 too)"
+                : " (IPv4 and IPv6)";
+    }
+
+    private static boolean hasIpv6() {
+        try (var _ = DatagramChannel.open(StandardProtocolFamily.INET6)) {
+            return true;
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
     }
 }
