@@ -129,7 +129,8 @@ class DenyListIT {
 
         assertThat(status("127.0.0.4", http, "")).isEqualTo(CLOSED);
         assertThat(status("127.0.0.9", http, "")).isEqualTo(200);
-        assertThat(gateway.adminApi().get("/api/v1/clusters/open").body()).contains(denied + "\",\"count\":2");
+        assertThat(gateway.adminApi().get("/api/v1/clusters/open").json().encode())
+                .contains(denied + "\",\"count\":2");
     }
 
     private String explain(String listener, String source) {
