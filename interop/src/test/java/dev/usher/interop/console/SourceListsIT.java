@@ -27,7 +27,7 @@ class SourceListsIT extends BrowserTestCase {
         assertThat(form.field("Source 451")).hasValue("10.1.200.0/24");
         form.fill("Source 451", "10.7.0.0/16", "Search allowed sources", "");
         assertThat(form.page().locator(".sources input")).hasCount(10);
-        screenshot(form.page(), "lists");
+
         form.assertAccessibleAndFitsAPhone();
 
         form.button("Edit as text…").first().click();

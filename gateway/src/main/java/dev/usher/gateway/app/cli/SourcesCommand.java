@@ -130,7 +130,7 @@ final class SourcesCommand extends BaseCommand.Group {
             var line = difference.isEmpty()
                     ? listName() + " is unchanged\n"
                     : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
-            return print(changed, _ -> line);
+            return print(changed, _ -> line + LockoutPrinter.format(changed));
         }
 
         private List<IpRange> listOf(JsonObject current) {

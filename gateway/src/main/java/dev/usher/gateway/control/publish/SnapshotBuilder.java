@@ -66,6 +66,8 @@ public final class SnapshotBuilder {
         var fork = new SnapshotBuilder(localZone);
         fork.converted = converted;
         fork.verifiers.putAll(verifiers);
+        fork.unions.putAll(unions);
+        fork.lookups.putAll(lookups);
         return fork;
     }
 

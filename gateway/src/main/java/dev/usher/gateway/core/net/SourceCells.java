@@ -18,6 +18,7 @@ final class SourceCells {
     private static final Pattern UNCLEAR_END = Pattern.compile("[^ ]+ (?:\\p{Pd}|to|/) ?\\d+ .*");
     private static final Pattern SPACES = Pattern.compile("[\\s,;]+");
     private static final Pattern MASK = Pattern.compile("(255|0)(\\.\\d{1,3}){3}|/\\d{1,3}");
+    private static final Pattern ONLY_SOURCE = Pattern.compile("[\\p{XDigit}\\p{Pd}\\h.:/*\\[\\]to]*");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,3}");
 
     private SourceCells() {}
@@ -50,13 +51,11 @@ final class SourceCells {
 
     /// One source with any labels, or several without a label.
     static List<IpRange> sources(List<String> words) {
-        var addresses = words.stream()
-                .filter(word -> beginsWithAddress(word) || MASK.matcher(word).matches())
-                .toList();
+        var addresses = words.stream().filter(SourceCells::isAddressOrMask).toList();
         if (addresses.isEmpty()) {
             throw noSource();
         }
-        var first = TypedIpRange.parse(addresses.getFirst());
+        var first = parse(addresses.getFirst());
         if (addresses.size() == 1) {
             int next = words.indexOf(addresses.getFirst()) + 1;
             checkNoPrefixLength(first, next < words.size() ? words.get(next) : "");
@@ -69,16 +68,20 @@ final class SourceCells {
         if (masked || addresses.size() < words.size()) {
             throw severalAddresses(first);
         }
-        return addresses.stream().map(TypedIpRange::parse).toList();
+        return addresses.stream().map(SourceCells::parse).toList();
     }
 
     /// @param mask a netmask, or a prefix length with or without its slash
     static IpRange withMask(String address, String mask) {
         if (!isMask(mask) && !beginsWithAddress(mask)) {
-            throw new IllegalArgumentException(TypedIpRange.parse(address).text()
-                    + ": no mask in its column (expected: one such as 255.255.255.0 or 24)");
+            throw new IllegalArgumentException(
+                    parse(address).text() + ": no mask in its column (expected: one such as 255.255.255.0 or 24)");
         }
-        return TypedIpRange.parse(address + (mask.startsWith("/") ? "" : "/") + mask);
+        return parse(address + (mask.startsWith("/") ? "" : "/") + mask);
+    }
+
+    static boolean isAddressOrMask(String word) {
+        return beginsWithAddress(word) || MASK.matcher(word).matches();
     }
 
     static boolean isMask(String cell) {
@@ -97,7 +100,7 @@ final class SourceCells {
                         + " a header such as start,end or address,mask)");
     }
 
-    private static void checkNoPrefixLength(IpRange source, String next) {
+    static void checkNoPrefixLength(IpRange source, String next) {
         var block = NUMBER.matcher(next).matches() ? parseOrNull(source.text() + "/" + next) : null;
         if (block != null && !block.isOneAddress()) {
             throw new IllegalArgumentException(
@@ -106,9 +109,17 @@ final class SourceCells {
         }
     }
 
-    static @Nullable IpRange parseOrNull(String text) {
+    static IpRange parse(String text) {
+        if (!ONLY_SOURCE.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "other text is joined to the address (expected: a space or a delimiter between them)");
+        }
+        return TypedIpRange.parse(text);
+    }
+
+    private static @Nullable IpRange parseOrNull(String text) {
         try {
-            return TypedIpRange.parse(text);
+            return parse(text);
         } catch (IllegalArgumentException _) {
             return null;
         }

@@ -94,20 +94,22 @@ record SourceColumns(List<Role> roles) {
         if (!masks.isEmpty()) {
             return List.of(SourceCells.withMask(source.text(), masks.getFirst()));
         }
-        // Under a heading that is not known, an address may be the mask or the end.
-        var unknown = cells(row, Role.UNKNOWN).stream().filter(SourceCells::beginsWithAddress);
-        return addresses.isEmpty() ? found : withUnknown(source, unknown.toList());
+
+        return addresses.isEmpty() ? found : withUnknown(source, cells(row, Role.UNKNOWN));
     }
 
     private static IpRange range(IpRange start, String end) {
         if (!SourceCells.beginsWithAddress(end)) {
             throw new IllegalArgumentException(start.text() + ": no end in its column (expected: an IP address)");
         }
-        return TypedIpRange.parse(start.text() + "-" + end);
+        return SourceCells.parse(start.text() + "-" + end);
     }
 
-    private static List<IpRange> withUnknown(IpRange source, List<String> others) {
+    /// Under a heading that is not known, a cell may be the mask or the end.
+    private static List<IpRange> withUnknown(IpRange source, List<String> cells) {
+        var others = cells.stream().filter(SourceCells::isAddressOrMask).toList();
         if (others.isEmpty()) {
+            cells.forEach(cell -> SourceCells.checkNoPrefixLength(source, cell));
             return List.of(source);
         }
         if (others.size() > 1 || !SourceCells.isMask(others.getFirst())) {

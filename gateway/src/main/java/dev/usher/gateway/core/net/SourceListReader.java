@@ -101,6 +101,7 @@ public final class SourceListReader {
             return sourceRows > 0 || row.size() < 3 || !SourceColumns.of(row).namesSources();
         }
         return first.startsWith("#")
+                || first.startsWith("```")
                 || (first.equals("sep=") && row.size() == 2 && row.getLast().isEmpty())
                 || row.equals(header)
                 || row.stream().allMatch(String::isEmpty);

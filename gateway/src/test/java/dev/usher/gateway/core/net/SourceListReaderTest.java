@@ -56,6 +56,8 @@ class SourceListReaderTest {
             ip,site~,secret~10.0.0.1,Rome => line 2: no source
             ip,site~,WAN~10.0.0.1,Rome => line 2: no source
             Blocked => line 1: no source
+            ip,maske~10.1.0.0,24 => line 2: 10.1.0.0 and 24 can mean
+            10.0.0.1:5432:secret => line 1: other text
             <html>~secret, not found => line 1: no source
             deny 10.0.0.1; => line 1: no source
             10.0.0.1, 10.0.2 => line 1: 10.0.2: 3 octets
