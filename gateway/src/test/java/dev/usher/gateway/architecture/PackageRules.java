@@ -182,6 +182,15 @@ record PackageRules(String root) {
                             "membership.protocol",
                             "foundation.time")),
             Map.entry(
+                    "gateway.control.revert",
+                    List.of(
+                            "gateway.core",
+                            "gateway.control.store",
+                            "gateway.control.change",
+                            "gateway.control.cluster",
+                            "gateway.control.token",
+                            "gateway.control.rollout")),
+            Map.entry(
                     "gateway.control.growth",
                     List.of(
                             "gateway.core",

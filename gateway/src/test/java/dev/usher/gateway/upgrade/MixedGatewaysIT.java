@@ -11,6 +11,7 @@ import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Release;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestPostgresql;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -25,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,6 +104,7 @@ class MixedGatewaysIT {
                 restrictThrough(today, LIMIT);
                 restrictThrough(today, IN_FORCE_WITHIN);
                 restrictThrough(old, IN_FORCE_WITHIN);
+                revertBeside(old, today);
                 assertThat(today.changeCluster(WEIGHTED).status()).isEqualTo(200);
                 cutConnections(database);
                 restrictThrough(today, LIMIT);
@@ -232,6 +236,35 @@ class MixedGatewaysIT {
         System.out.printf(
                 "in force at both gateways: the revocation after %d ms, the allow-list after %d ms%n",
                 untilRevoked.toMillis(), untilDenied.toMillis());
+    }
+
+    /// The release lists the start of a long entry and follows its revert. Its own entries cannot be reverted.
+    private static void revertBeside(RecordedInstallation old, RecordedInstallation today) {
+        assertThat(revert(today, newestUpdate(today)).body()).contains("not_revertible", "an earlier release");
+        var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
+        allow(today, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
+        old.awaitVerdict("127.0.0.2", old.credential("valid"), "200");
+        var entry = newestUpdate(old);
+        assertThat(entry.getString("description"))
+                .startsWith("access.restriction.sources: +0.0.0.0/0")
+                .hasSize(4000);
+        assertThat(newestUpdate(today).getString("description")).endsWith("+10.1.249.0/24");
+
+        assertThat(revert(today, entry).status()).isEqualTo(200);
+
+        old.awaitVerdict("127.0.0.2", old.credential("valid"), "acl_denied");
+    }
+
+    private static JsonObject newestUpdate(RecordedInstallation gateway) {
+        return gateway.api
+                .get("/api/v1/activity?action=UpdatedCluster&limit=1")
+                .json()
+                .getJsonArray("items")
+                .getJsonObject(0);
+    }
+
+    private static AdminApi.Response revert(RecordedInstallation gateway, JsonObject entry) {
+        return gateway.api.post("/api/v1/activity/" + entry.getLong("id") + "/revert", "{}");
     }
 
     private static void allow(RecordedInstallation editor, String sources) {

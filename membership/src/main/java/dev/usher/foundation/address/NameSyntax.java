@@ -6,8 +6,10 @@ import java.util.regex.Pattern;
 /// and file names, so few characters are allowed.
 public final class NameSyntax {
 
+    public static final String CHARACTERS = "letters, digits, '-', '_' or '.', the first one a letter or digit";
+
     /// Describes a valid name, for error messages.
-    public static final String EXPECTED = "1 to 64 letters, digits, '-', '_' or '.', the first one a letter or digit";
+    public static final String EXPECTED = "1 to 64 " + CHARACTERS;
 
     /// Matches a valid name, for patterns with names in them.
     public static final String REGEX = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";

@@ -25,6 +25,7 @@ public final class ApiVerbs {
                 new DeleteCommand(),
                 new ManifestCommand.Apply(),
                 new ManifestCommand.Diff(),
+                new RevertCommand(),
                 new ExportCommand(),
                 new ImportCommand(),
                 new RotateCommand(),

@@ -2,9 +2,11 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.control.cluster.rules.NewNameRule;
 import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.membership.protocol.DirectorQuorum;
 import io.vertx.core.json.JsonObject;
@@ -71,8 +73,17 @@ final class CreateCommand {
 
     abstract static class Creation extends ApiCommand {
 
-        @Parameters(paramLabel = "NAME", converter = NameConverter.class, description = "Its name.")
         private String name = "";
+
+        @Parameters(paramLabel = "NAME", description = "Its name.")
+        void setName(String typed) {
+            name = TypedText.strip(typed);
+            if (!NameSyntax.isValid(name)) {
+                var expected =
+                        this instanceof NewDevice ? NameSyntax.EXPECTED : NewNameRule.expected(name, spec.name());
+                throw wrongUsage("NAME: " + name + " (expected: " + expected + ")");
+            }
+        }
 
         final JsonObject create(ResourceKind kind, JsonObject body) throws IOException {
             var created = apiClient().post("/" + kind.plural(), body.put("name", name));

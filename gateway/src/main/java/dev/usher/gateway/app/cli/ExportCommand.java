@@ -56,7 +56,7 @@ final class ExportCommand extends ApiCommand {
                     : reader.named(kind, namesOf(kind, names)).stream();
             manifest.put(
                     kind.plural(),
-                    new JsonArray(objects.map(object -> ResourceSettings.portable(kind, object))
+                    new JsonArray(objects.map(object -> ResourceSettings.restoring(kind, object))
                             .toList()));
         }
         return print(manifest, JsonToYaml::convert);

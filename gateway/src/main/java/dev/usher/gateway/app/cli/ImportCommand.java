@@ -15,13 +15,13 @@ import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `usher import tokens`: stores tokens that senders already have, by their digests.
+/// `usher import tokens|devices`: stores the tokens that senders already have, or the Devices of a table.
 @Command(
         name = "import",
-        description = "Imports access tokens by their digests.",
+        description = "Imports access tokens by their digests, or Devices.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "KIND",
-        subcommands = ImportCommand.ImportTokens.class)
+        subcommands = {ImportCommand.ImportTokens.class, ImportDevicesCommand.class})
 final class ImportCommand {
 
     @Command(name = "tokens", description = "Imports tokens that senders already have. It can be repeated.")
@@ -66,7 +66,7 @@ final class ImportCommand {
         }
 
         private List<JsonObject> read() {
-            var entries = checked(() -> TokenListReader.read(text()));
+            var entries = checked(() -> TokenListReader.read(text(this, file)));
             var tokens = entries.stream()
                     .map(entry -> body(entry.name(), entry.attributes()).put("digest", entry.digest()))
                     .toList();
@@ -83,20 +83,20 @@ final class ImportCommand {
             }
             return tokens;
         }
+    }
 
-        private String text() {
-            try (var in = file.toString().equals("-")
-                    ? context().terminal().in()
-                    : ConfigReader.decode(Files.newInputStream(file))) {
-                var text = ManifestEntry.readText(in);
-                if (text.length() > YamlDocument.CHARACTERS_MAX) {
-                    throw wrongUsage(
-                            "--file: " + file + " (expected: at most " + YamlDocument.CHARACTERS_MAX + " characters)");
-                }
-                return text;
-            } catch (IOException _) {
-                throw wrongUsage("--file: " + file + " (expected: a readable file in UTF-8)");
+    static String text(BaseCommand command, Path file) {
+        try (var in = file.toString().equals("-")
+                ? command.context().terminal().in()
+                : ConfigReader.decode(Files.newInputStream(file))) {
+            var text = ManifestEntry.readText(in);
+            if (text.length() > YamlDocument.CHARACTERS_MAX) {
+                throw command.wrongUsage(
+                        "--file: " + file + " (expected: at most " + YamlDocument.CHARACTERS_MAX + " characters)");
             }
+            return text;
+        } catch (IOException _) {
+            throw command.wrongUsage("--file: " + file + " (expected: a readable file in UTF-8)");
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.usher.foundation.configreader.ProxyWords;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.configreader.YamlDocument;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.control.cluster.rules.NewNameRule;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.core.net.TypedIpRange;
 import io.vertx.core.json.JsonArray;
@@ -142,9 +143,11 @@ record ManifestEntry(ResourceKind kind, JsonObject settings, YamlDocument docume
         for (var key : kind == ResourceKind.TOKEN ? List.of("name", "cluster") : List.of("name")) {
             var name = settings.getString(key);
             if (name == null || !NameSyntax.isValid(name)) {
+                var expected = kind.hasTraffic()
+                        ? NewNameRule.expected(Objects.toString(name, ""), kind.toString())
+                        : NameSyntax.EXPECTED;
                 mistakes.add(mistake(
-                        "/" + key,
-                        escapeLine(Objects.toString(name, "missing")) + " (expected: " + NameSyntax.EXPECTED + ")"));
+                        "/" + key, escapeLine(Objects.toString(name, "missing")) + " (expected: " + expected + ")"));
                 return;
             }
             settings.put(key, name);

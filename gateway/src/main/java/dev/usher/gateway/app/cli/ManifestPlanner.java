@@ -61,6 +61,9 @@ final class ManifestPlanner {
                 reasons(refusal).forEach(reason -> mistakes.add(entry.mistake(reason.pointer(), reason.problem())));
             }
         }
+        if (mistakes.isEmpty()) {
+            mistakes.addAll(ManifestConflicts.in(changes));
+        }
         if (!mistakes.isEmpty()) {
             mistakes.sort(Comparator.comparing(ConfigMistake::file).thenComparingInt(ConfigMistake::line));
             throw new ConfigException(mistakes);
@@ -172,6 +175,7 @@ final class ManifestPlanner {
         var enabled = kind.hasTraffic() && body.getValue("enabled") instanceof Boolean ? body.remove("enabled") : null;
         if (kind == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, current);
+            ResourceSettings.resolvePorts(body);
         }
         var result = dryRun(entry, current, body);
         var after = ResourceSettings.of(kind, result);
@@ -205,7 +209,7 @@ final class ManifestPlanner {
         }
         checkUnchanged(entry, before.copy().mergeIn(body).mergeIn(digest), current.getString("cluster"));
         var old = ResourceSettings.pick(before, TokenChange.KEYS);
-        var result = body.isEmpty() || body.equals(old) ? old : dryRun(entry, current, body);
+        var result = body.isEmpty() || SettingsDifference.lines(old, body).isEmpty() ? old : dryRun(entry, current, body);
         var next = ResourceSettings.pick(result, TokenChange.KEYS);
         return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of(), result);
     }

@@ -8,6 +8,7 @@ import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.store.DeviceRow;
 import dev.usher.gateway.control.token.AccessTokenRequestBody;
 import dev.usher.gateway.core.config.cluster.BalancingSettings;
+import dev.usher.gateway.core.config.cluster.ClusterPolicies;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
@@ -80,21 +81,53 @@ final class ResourceSettings {
                 YamlDocument.escapeReferences(editable(kind, object).encode()));
     }
 
-    /// The same without the defaults of newer keys, so that an older gateway accepts it too.
-    static JsonObject portable(ResourceKind kind, JsonObject object) {
+    /// The entry that `usher export` prints, which restores the object. A key whose value would stay if it were left
+    /// out is written also while it is empty. The policies are replaced whole, and omit the defaults of newer keys.
+    static JsonObject restoring(ResourceKind kind, JsonObject object) {
         var entry = exported(kind, object);
-        if (JsonObject.of().equals(entry.getValue("attributes"))) {
-            entry.remove("attributes");
+        if (kind == ResourceKind.DIRECTOR && object.getValue("cluster") == null) {
+            entry.getMap().putIfAbsent("services", Map.of());
+            entry.mergeIn(emptyDescription(object));
+        }
+        if (kind == ResourceKind.TOKEN) {
+            entry.getMap().putIfAbsent("bytes_per_second", null);
         }
         if (kind != ResourceKind.CLUSTER) {
             return entry;
+        }
+        for (var director : AdminApiClient.objects(entry, "directors")) {
+            director.mergeIn(emptyDescription(director));
+            if (entry.containsKey("port")) {
+                director.put("port", director.getValue("port"));
+            }
+        }
+        if (ClusterFormat.of(object) == ClusterFormat.POOL) {
+            entry.put("discover", entry.getValue("discover"));
         }
         // This comes first, as a section equals its default only while it has all of its keys.
         var values = entry.getMap();
         if (values.get("balancing") instanceof Map<?, ?> balancing) {
             values.put("balancing", Since.withoutNewDefaults(BalancingSettings.KEYS, balancing, Since.FIRST_RELEASE));
         }
-        return new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.SECOND_RELEASE));
+        var shortened =
+                new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.SECOND_RELEASE));
+        // A deep merge takes the shortened issuers, and keeps the empty lists.
+        var access = entry.getJsonObject("access").copy().mergeIn(shortened.getJsonObject("access"), true);
+        return entry.mergeIn(pick(shortened, ClusterPolicies.KEYS)).put("access", access);
+    }
+
+    /// An older gateway shows no such key, and would refuse it.
+    private static JsonObject emptyDescription(JsonObject director) {
+        return director.containsKey("description") && director.getValue("description") == null
+                ? JsonObject.of("description", "")
+                : JsonObject.of();
+    }
+
+    /// Gives the port of a cluster to those of its Directors that have `port: null`.
+    static void resolvePorts(JsonObject cluster) {
+        AdminApiClient.objects(cluster, "directors").stream()
+                .filter(director -> director.containsKey("port") && director.getValue("port") == null)
+                .forEach(director -> director.put("port", cluster.getValue("port")));
     }
 
     /// JSON pointers to the values that `after` leaves out, and that the API would therefore keep.

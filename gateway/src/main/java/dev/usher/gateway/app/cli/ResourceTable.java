@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// The table columns of each kind.
 final class ResourceTable {
 
+    private static final int DESCRIPTION_LENGTH_MAX = 1000;
+
     private ResourceTable() {}
 
     /// Empty without objects.
@@ -54,11 +56,13 @@ final class ResourceTable {
                         .put("FROM", scope(object.getJsonArray("sources")));
             case ACTIVITY ->
                 new JsonObject()
+                        .put("ID", object.getValue("id"))
                         .put("WHEN", object.getValue("created_at"))
                         .put("WHO", object.getValue("user"))
                         .put("FROM", object.getValue("user_ip"))
                         .put("WHAT", object.getValue("action"))
-                        .mergeIn(cells(object, "object", "description"));
+                        .mergeIn(cells(object, "object"))
+                        .put("DESCRIPTION", startOf(object.getString("description", "")));
             case INCIDENT -> IncidentPrinter.row(object);
             case STATUS -> object;
             case GATEWAY -> GatewayPrinter.gatewayRow(object);
@@ -155,5 +159,11 @@ final class ResourceTable {
     /// An empty list means no restriction.
     private static String scope(JsonArray allowed) {
         return allowed.isEmpty() ? "all" : TextTable.joined(allowed);
+    }
+
+    private static String startOf(String description) {
+        return description.length() <= DESCRIPTION_LENGTH_MAX
+                ? description
+                : description.substring(0, DESCRIPTION_LENGTH_MAX) + "… (-o yaml shows all)";
     }
 }

@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.core.config.shared.CsvDelimiter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,16 +14,13 @@ import java.util.regex.Pattern;
 /// Reads the file of `usher import tokens`: lines of `NAME DIGEST [ATTRIBUTE=VALUE...]`, or a table as spreadsheets
 /// save it. Mistakes never show a line, as it may have a token's value. *Confined to one thread.*
 final class TokenListReader {
-    private static final int LINE_CHARACTERS_MAX = 16_384;
     private static final String NAME_COLUMN = "name";
     private static final String DIGEST_COLUMN = "digest";
     private static final String PAIRS_COLUMN = "attributes";
     private static final List<String> PLAIN_COLUMNS = List.of(NAME_COLUMN, DIGEST_COLUMN);
     private static final String EXPECTED = "a name, the 64 hex digits of a SHA-256, and any ATTRIBUTE=VALUE";
     private static final Pattern DIGEST = Pattern.compile("(?i:sha256:)?\\p{XDigit}{64}");
-    private static final Pattern BLANK_OR_COMMENT = Pattern.compile("[\\h,;|\"]*|\"?#.*|sep=.?");
     private static final Pattern WORDS = Pattern.compile("([^\\h,;|\"]+)\\h+(" + DIGEST + ")(?:\\h+#.*|[\\h,;]+(.*))?");
-    private static final List<Pattern> CELLS = List.of(cell(","), cell(";"), cell("\t"), cell("|"), cell(" "));
 
     /// As attributes these would restrict nothing, or show a secret to every reader.
     private static final Pattern NO_ATTRIBUTE = Pattern.compile(
@@ -35,7 +33,7 @@ final class TokenListReader {
     record Entry(String name, String digest, Map<String, String> attributes) {}
 
     private List<String> columns = PLAIN_COLUMNS;
-    private List<Pattern> cellPatterns = CELLS;
+    private List<CsvDelimiter> delimiters = CsvDelimiter.ALL;
     private int lineNumber;
 
     private TokenListReader() {}
@@ -49,10 +47,10 @@ final class TokenListReader {
         var entries = new ArrayList<Entry>();
         for (lineNumber = readHeader(lines) + 1; lineNumber <= lines.size(); lineNumber++) {
             var line = lines.get(lineNumber - 1);
-            if (line.length() > LINE_CHARACTERS_MAX) {
-                throw mistake("", "at most " + LINE_CHARACTERS_MAX + " characters");
+            if (line.length() > CsvDelimiter.LINE_CHARACTERS_MAX) {
+                throw mistake("", "at most " + CsvDelimiter.LINE_CHARACTERS_MAX + " characters");
             }
-            if (!isIgnored(line)) {
+            if (!CsvDelimiter.isBlankOrComment(line)) {
                 entries.add(readEntry(line));
             }
         }
@@ -63,29 +61,26 @@ final class TokenListReader {
     private int readHeader(List<String> lines) {
         for (lineNumber = 1; lineNumber <= lines.size(); lineNumber++) {
             var line = lines.get(lineNumber - 1);
-            if (isIgnored(line)) {
+            if (CsvDelimiter.isBlankOrComment(line)) {
                 continue;
             }
-            if (line.length() > LINE_CHARACTERS_MAX || DIGEST.matcher(line).find()) {
+            if (line.length() > CsvDelimiter.LINE_CHARACTERS_MAX
+                    || DIGEST.matcher(line).find()) {
                 return 0;
             }
-            for (var pattern : CELLS) {
-                var names = cells(line, pattern).stream()
+            for (var delimiter : CsvDelimiter.ALL) {
+                var names = delimiter.cells(line).stream()
                         .map(TokenListReader::columnName)
                         .toList();
                 if (names.containsAll(PLAIN_COLUMNS)) {
                     columns = names;
-                    cellPatterns = List.of(pattern);
+                    delimiters = List.of(delimiter);
                     names.forEach(this::checkColumn);
                     return lineNumber;
                 }
             }
         }
         return 0;
-    }
-
-    private static boolean isIgnored(String line) {
-        return BLANK_OR_COMMENT.matcher(TypedText.strip(line)).matches();
     }
 
     /// `Tenant` and `TENANT` give `tenant`, while `orgId` keeps its case.
@@ -116,7 +111,7 @@ final class TokenListReader {
     private Entry readEntry(String line) {
         var words = WORDS.matcher(TypedText.strip(line));
         // Only a spreadsheet begins a cell with a quote.
-        if (cellPatterns.equals(CELLS) && words.matches() && !line.contains("\t\"")) {
+        if (delimiters.equals(CsvDelimiter.ALL) && words.matches() && !line.contains("\t\"")) {
             var attributes = new LinkedHashMap<String, String>();
             if (words.group(3) != null) {
                 addPairs(TypedAttributes.LINE, words.group(3), attributes);
@@ -125,8 +120,8 @@ final class TokenListReader {
         }
         int name = columns.indexOf(NAME_COLUMN);
         int digest = columns.indexOf(DIGEST_COLUMN);
-        for (var pattern : cellPatterns) {
-            var cells = cells(line, pattern);
+        for (var delimiter : delimiters) {
+            var cells = delimiter.cells(line);
             if (cells.size() > Math.max(name, digest)
                     && !cells.get(name).isEmpty()
                     && DIGEST.matcher(cells.get(digest)).matches()) {
@@ -156,27 +151,6 @@ final class TokenListReader {
                     ": attributes",
                     "NAME=VALUE, each name once and a value with spaces in quotes; or a header such as name,digest,tenant");
         }
-    }
-
-    /// One cell of RFC 4180 and the delimiter after it.
-    private static Pattern cell(String delimiter) {
-        return Pattern.compile("[ \uFEFF]*+(?:\"(?<quoted>(?:[^\"]|\"\")*+)\" *?|(?!\")(?<plain>[^%1$s]*+))(?:[%1$s]|$)"
-                .formatted(delimiter));
-    }
-
-    /// Empty if a quote is not closed.
-    private static List<String> cells(String line, Pattern cell) {
-        var cells = new ArrayList<String>();
-        for (var next = cell.matcher(line);
-                next.regionStart() < line.length();
-                next.region(next.end(), line.length())) {
-            if (!next.lookingAt()) {
-                return List.of();
-            }
-            var quoted = next.group("quoted");
-            cells.add(TypedText.strip(quoted == null ? next.group("plain") : quoted.replace("\"\"", "\"")));
-        }
-        return cells;
     }
 
     private IllegalArgumentException mistake(String place, String expected) {

@@ -1,20 +1,43 @@
 package dev.usher.gateway.control.change;
 
+import dev.usher.gateway.core.net.IpRange;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the activity log's text for one change: which values changed, from what to what. Callers never
 /// pass secrets. *Confined to one thread.*
+///
+/// Nothing is cut, but tables and released gateways show only the start. So what opens or closes access comes first,
+/// and a long list has only its widest items in its place, and the others at the end.
 public final class ChangeDescription {
 
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
-    private static final int LENGTH_MAX = 4000;
-    private static final int VALUE_LENGTH_MAX = 200;
+    private static final int LEADING_ITEMS = 5;
 
     private final List<String> parts = new ArrayList<>();
+    private final List<String> restsOfLists = new ArrayList<>();
+
+    public ChangeDescription addFields(List<FieldChange> fields) {
+        for (var change : fields.stream()
+                .sorted(Comparator.comparingInt(ChangeDescription::rank))
+                .toList()) {
+            switch (change) {
+                case FieldChange.OfValue value -> addValue(value.field(), value.old(), value.next());
+                case FieldChange.OfList list -> addList(list.field(), list.edit());
+                case FieldChange.OfSecret secret -> addText(secret.field() + ": " + secret.verb() + " (not shown)");
+            }
+        }
+        return this;
+    }
 
     /// Adds `text` unconditionally.
     public ChangeDescription addText(String text) {
@@ -30,42 +53,86 @@ public final class ChangeDescription {
         return this;
     }
 
-    /// Adds which items were added to a list (`+`) and removed from it (`-`).
-    public ChangeDescription addListChange(String field, List<?> from, List<?> to) {
-        var changes = new ArrayList<String>();
-        to.stream().filter(item -> !from.contains(item)).forEach(item -> changes.add("+" + item));
-        from.stream().filter(item -> !to.contains(item)).forEach(item -> changes.add("-" + item));
-        if (!changes.isEmpty()) {
-            parts.add(field + ": " + String.join(", ", changes));
-        } else if (!from.equals(to)) {
-            parts.add(field + ": reordered");
-        }
-        return this;
-    }
-
-    /// Adds that a secret was replaced, without its value.
-    public ChangeDescription addSecretChange(String field, boolean changed) {
-        if (changed) {
-            parts.add(field + ": replaced (not shown)");
-        }
-        return this;
-    }
-
-    public boolean isEmpty() {
-        return parts.isEmpty();
-    }
-
     @Override
     public String toString() {
-        var text = CONTROL_CHARACTER.matcher(String.join("; ", parts)).replaceAll(" ");
-        return text.length() <= LENGTH_MAX ? text : text.substring(0, LENGTH_MAX - 1) + "…";
+        var text = Stream.concat(parts.stream(), restsOfLists.stream()).collect(Collectors.joining("; "));
+        return CONTROL_CHARACTER.matcher(text).replaceAll(" ");
+    }
+
+    /// The switches of access come first, then its addresses, and then its issuers, which take many words.
+    private static int rank(FieldChange change) {
+        var field = change.field();
+        if (!field.equals("enabled") && !field.startsWith("access.")) {
+            return 3;
+        }
+        return field.startsWith("access.tokens.issuers") ? 2 : field.endsWith("enabled") ? 0 : 1;
+    }
+
+    /// A section that was added or removed is shown key by key, and certificates are not shown.
+    private void addValue(String field, @Nullable Object from, @Nullable Object to) {
+        if (from == null && to instanceof Map<?, ?> added) {
+            new TreeMap<>(added).forEach((name, value) -> addValue(field + "." + name, null, value));
+        } else if (to == null && from instanceof Map<?, ?> removed) {
+            new TreeMap<>(removed).forEach((name, value) -> addValue(field + "." + name, value, null));
+        } else if (from == null && to instanceof List<?> added) {
+            addItems(field, added, List.of());
+        } else if (to == null && from instanceof List<?> removed) {
+            addItems(field, List.of(), removed);
+        } else if (Stream.of(from, to).anyMatch(value -> value instanceof String text && text.contains("-----BEGIN"))) {
+            addText(field + ": " + (to == null ? "removed" : "replaced"));
+        } else {
+            addChange(field, from, to);
+        }
+    }
+
+    private void addList(String field, ListEdit edit) {
+        addItems(field, edit.added(), edit.removedItems());
+        if (!edit.moved().isEmpty()) {
+            addText(field + ": reordered");
+        }
+    }
+
+    private void addItems(String field, List<?> added, List<?> removed) {
+        if (Stream.concat(added.stream(), removed.stream()).allMatch(Map.class::isInstance)) {
+            added.forEach(item -> addValue(field + "." + ListEdit.nameOf(item), null, item));
+            removed.forEach(item -> addValue(field + "." + ListEdit.nameOf(item), item, null));
+            return;
+        }
+        var leading = new ArrayList<String>();
+        var rest = new ArrayList<String>();
+        for (var items : List.of(signed("+", added), signed("-", removed))) {
+            items.stream().limit(LEADING_ITEMS).forEach(leading::add);
+            items.stream().skip(LEADING_ITEMS).forEach(rest::add);
+        }
+        addText(field + ": " + String.join(", ", leading) + (rest.isEmpty() ? "" : " and " + rest.size() + " more"));
+        if (!rest.isEmpty()) {
+            restsOfLists.add(field + ": " + String.join(", ", rest));
+        }
+    }
+
+    /// The widest come first, unless all fit in front.
+    private static List<String> signed(String sign, List<?> items) {
+        return items.stream()
+                .map(item -> Map.entry(sign + item, items.size() > LEADING_ITEMS ? fixedLength(item.toString()) : 0))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// The less an item fixes, the more it matches: the prefix length of a source, or the length of a pattern.
+    private static int fixedLength(String item) {
+        try {
+            var range = IpRange.parse(item);
+            var first = range.first().toInetAddress().getAddress();
+            var last = range.last().toInetAddress().getAddress();
+            return last.length * Byte.SIZE
+                    - new BigInteger(1, last).subtract(new BigInteger(1, first)).bitLength();
+        } catch (IllegalArgumentException _) {
+            return item.contains("*") ? item.length() : Integer.MAX_VALUE;
+        }
     }
 
     private static String format(@Nullable Object value) {
-        var text = value == null ? "none" : value.toString();
-        if (text.isEmpty()) {
-            return "none";
-        }
-        return text.length() <= VALUE_LENGTH_MAX ? text : text.substring(0, VALUE_LENGTH_MAX - 1) + "…";
+        return value == null || value.toString().isEmpty() ? "none" : value.toString();
     }
 }

@@ -17,14 +17,48 @@ import org.jspecify.annotations.Nullable;
 /// Outcome, store writes and activity log entry of one change, decided before anything is written. A dry
 /// run makes the same decision and writes nothing.
 ///
-/// @param entry the activity log entry; null if nothing changes
+/// @param entry the activity log entry; null if nothing changes, or if `writes` are plans with entries of their own
+/// @param recorded the fields that are stored with `entry`
 public record ChangePlan<T>(
         ChangeResult<T> outcome,
         List<Consumer<ChangeTransaction>> writes,
-        @Nullable ActivityLogEntry entry) {
+        @Nullable ActivityLogEntry entry,
+        RecordedChange recorded) {
 
     public ChangePlan {
         writes = List.copyOf(writes);
+    }
+
+    private ChangePlan(
+            ChangeResult<T> outcome, List<Consumer<ChangeTransaction>> writes, @Nullable ActivityLogEntry entry) {
+        this(outcome, writes, entry, RecordedChange.NONE);
+    }
+
+    public ChangePlan<T> recording(RecordedChange change) {
+        return new ChangePlan<>(outcome, writes, entry, change);
+    }
+
+    /// The same plan with another value in its outcome.
+    public <U> ChangePlan<U> map(Function<T, U> convert) {
+        return switch (outcome) {
+            case ChangeResult.Done<T>(var value, var changed, var warnings, var rows) ->
+                new ChangePlan<>(
+                        new ChangeResult.Done<>(convert.apply(value), changed, warnings, rows),
+                        writes,
+                        entry,
+                        recorded);
+            case ChangeResult.Stale<T>(var revision) -> stale(revision);
+            case ChangeResult.NotFound<T> _ -> notFound();
+            case ChangeResult.Rejected<T>(var violations) -> rejected(violations);
+        };
+    }
+
+    /// Applies the writes, and logs the entry.
+    public void write(ChangeTransaction transaction) {
+        writes.forEach(write -> write.accept(transaction));
+        if (entry != null) {
+            transaction.logActivity(entry, recorded.encode());
+        }
     }
 
     /// Something changes: `writes` are applied and `entry` is logged.
@@ -62,7 +96,10 @@ public record ChangePlan<T>(
     public ChangePlan<T> previewing(ProposedRows rows) {
         return outcome instanceof ChangeResult.Done<T> done
                 ? new ChangePlan<>(
-                        new ChangeResult.Done<>(done.value(), done.changed(), done.warnings(), rows), writes, entry)
+                        new ChangeResult.Done<>(done.value(), done.changed(), done.warnings(), rows),
+                        writes,
+                        entry,
+                        recorded)
                 : this;
     }
 
@@ -76,11 +113,7 @@ public record ChangePlan<T>(
         }
         var change = store.change(transaction -> {
             var plan = decide.apply(transaction);
-            var entry = plan.entry();
-            if (entry != null) {
-                plan.writes().forEach(write -> write.accept(transaction));
-                transaction.logActivity(entry);
-            }
+            plan.write(transaction);
             return plan.outcome();
         });
         return change.exceptionallyCompose(

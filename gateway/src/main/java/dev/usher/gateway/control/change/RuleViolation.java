@@ -61,6 +61,8 @@ public record RuleViolation(String pointer, Code code, String detail) {
         LIMIT_REACHED(Kind.CONFLICT),
         WRITTEN_BY_NEWER_VERSION(Kind.CONFLICT),
         OLDER_GATEWAY(Kind.CONFLICT),
+        NOT_REVERTIBLE(Kind.CONFLICT),
+        CHANGED_SINCE(Kind.CONFLICT),
         /// Warning only.
         NOBODY_ADMITTED(Kind.RULE),
         /// Warning only.

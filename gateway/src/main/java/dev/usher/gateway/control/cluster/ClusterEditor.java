@@ -5,6 +5,9 @@ import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.FieldChange;
+import dev.usher.gateway.control.change.RecordedChange;
+import dev.usher.gateway.control.change.RecordedState;
 import dev.usher.gateway.control.change.RuleViolation;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
@@ -19,6 +22,7 @@ import dev.usher.gateway.control.cluster.rules.ValidationContext;
 import dev.usher.gateway.control.store.ChangeTransaction;
 import dev.usher.gateway.control.store.ClusterOverrideRow;
 import dev.usher.gateway.control.store.ClusterRow;
+import dev.usher.gateway.control.store.DirectorRow;
 import dev.usher.gateway.control.store.ProposedRows;
 import dev.usher.gateway.control.store.ReadTransaction;
 import dev.usher.gateway.control.store.RowNotUnderstoodException;
@@ -39,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -105,17 +110,24 @@ public final class ClusterEditor {
                 .map(director -> director.name().value())
                 .collect(Collectors.joining(", "));
         var rules = ClusterRules.memberRules(settings.type());
-        var description = "type: " + settings.type().label()
+        var summary = "type: " + settings.type().label()
                 + "; " + rules.describe(directors, settings.coordination())
                 + "; access.restriction.enabled: "
                 + settings.access().restriction().enabled() + "; access.tokens.enabled: "
                 + settings.access().tokens().enabled() + (settings.enabled() ? "" : "; disabled");
         var members = rules.rowsOfNew(context, body, row);
+        var state = RecordedRows.of(row, context, members);
+        var open = RecordedRows.of(row.withSettings(settings.withAccess(ClusterAccessSettings.OPEN)), context, members);
+        var accessLists = open.changesTo(state).stream()
+                .filter(FieldChange.OfList.class::isInstance)
+                .toList();
+        var description = new ChangeDescription().addText(summary).addFields(accessLists);
         return ChangePlan.changed(
-                row,
-                violations.warnings(),
-                author.activityEntry(CLUSTER, row.name().value(), "CreatedCluster", description),
-                writes(row, true, members));
+                        row,
+                        violations.warnings(),
+                        author.activityEntry(CLUSTER, row.name().value(), "CreatedCluster", description.toString()),
+                        writes(row, true, members))
+                .recording(RecordedChange.between(RecordedState.ABSENT, state));
     }
 
     /// Changes the settings that `json` contains; all others stay. The sections `balancing`, `health`,
@@ -124,10 +136,26 @@ public final class ClusterEditor {
     /// @param expectedRevision the revision that the caller has seen; null for any
     public CompletableFuture<ChangeResult<ClusterRow>> update(
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, String json, boolean dryRun) {
-        return change(name, expectedRevision, dryRun, (context, row, records) -> {
+        return change(name, expectedRevision, dryRun, updating(author, json, UnaryOperator.identity()));
+    }
+
+    /// The plan of [#update], for a caller with a transaction of its own.
+    ///
+    /// @param base gives the settings that `json` is read over, and so can remove what no request can
+    public ChangePlan<ClusterRow> planUpdate(
+            ReadTransaction records,
+            ChangeAuthor author,
+            ClusterName name,
+            String json,
+            UnaryOperator<ClusterSettings> base) {
+        return plan(records, name, null, updating(author, json, base));
+    }
+
+    private Change updating(ChangeAuthor author, String json, UnaryOperator<ClusterSettings> base) {
+        return (context, row, records) -> {
             var violations = new RuleViolationCollector();
             var gateways = records.runningGateways();
-            var settings = row.settings();
+            var settings = base.apply(row.settings());
             var body = violations.read(json, section -> ClusterRules.readChange(section, settings, context));
             if (body == null) {
                 return ChangePlan.rejected(violations.errors());
@@ -138,15 +166,15 @@ public final class ClusterEditor {
                 after = secrets.seal(after, settings, violations);
                 tlsValidator.checkDirectorAuthorities(settings, after.settings(), violations);
                 OlderGatewayRule.check(gateways, settings, after.settings(), violations);
-                ClusterRules.addWarnings(context, after.settings(), tokensOf(records, name), violations);
+                ClusterRules.addWarnings(context, after.settings(), tokensOf(records, row.name()), violations);
             }
             if (after == null || !violations.hasNoErrors()) {
                 return ChangePlan.rejected(violations.errors());
             }
             var members = ClusterRules.memberRules(settings.type())
                     .rowsOfChange(context, body, after.settings(), ticker.epochMillis());
-            return updatePlan(author, "UpdatedCluster", row, after, members, violations);
-        });
+            return updatePlan(context, author, row, after, members, violations);
+        };
     }
 
     /// Changes `{enabled, sources}` of the cluster's access restriction.
@@ -163,7 +191,7 @@ public final class ClusterEditor {
             }
             var after = ClusterRules.withRestriction(row, body);
             ClusterRules.addWarnings(context, after.settings(), tokensOf(records, name), violations);
-            return updatePlan(author, "UpdatedCluster", row, after, MemberChanges.only(List.of()), violations);
+            return updatePlan(context, author, row, after, MemberChanges.only(List.of()), violations);
         });
     }
 
@@ -187,32 +215,41 @@ public final class ClusterEditor {
     private CompletableFuture<ChangeResult<ClusterRow>> setEnabled(
             ChangeAuthor author, ClusterName name, @Nullable Long expectedRevision, boolean dryRun, boolean enabled) {
         var settings = declared.get().cluster(name);
-        var action = enabled ? "EnabledCluster" : "DisabledCluster";
         if (settings != null) {
             return ChangePlan.execute(store, dryRun, records -> {
                 var before =
                         ClusterOverrideRow.of(settings, records.override(name).orElse(null));
                 return expectedRevision != null && expectedRevision != before.revision()
                         ? ChangePlan.stale(before.revision())
-                        : overridePlan(author, action, settings, before, enabled);
+                        : overridePlan(author, settings, before, enabled);
             });
         }
-        return change(name, expectedRevision, dryRun, (context, row, _) -> {
+        return change(name, expectedRevision, dryRun, enabling(author, enabled));
+    }
+
+    /// The plan of [#enable] or [#disable] for a stored cluster, for a caller with a transaction of its own.
+    public ChangePlan<ClusterRow> planEnabled(
+            ReadTransaction records, ChangeAuthor author, ClusterName name, boolean enabled) {
+        return plan(records, name, null, enabling(author, enabled));
+    }
+
+    private static Change enabling(ChangeAuthor author, boolean enabled) {
+        return (context, row, _) -> {
             var directors = enabled
                     ? MemberChanges.restoredDirectors(context, row)
                     : MemberChanges.disabledDirectors(context, row);
             return updatePlan(
+                    context,
                     author,
-                    action,
                     row,
                     row.withSettings(row.settings().withEnabled(enabled)),
                     MemberChanges.only(directors),
                     new RuleViolationCollector());
-        });
+        };
     }
 
     private static ChangePlan<ClusterRow> overridePlan(
-            ChangeAuthor author, String action, ClusterSettings settings, ClusterOverrideRow before, boolean enabled) {
+            ChangeAuthor author, ClusterSettings settings, ClusterOverrideRow before, boolean enabled) {
         if (before.enabled() == enabled) {
             return ChangePlan.unchanged(before.apply(settings), List.of());
         }
@@ -225,9 +262,15 @@ public final class ClusterEditor {
         return ChangePlan.changed(
                         after.apply(settings),
                         List.of(),
-                        author.activityEntry(CLUSTER, settings.name().value(), action, description.toString()),
+                        author.activityEntry(
+                                CLUSTER,
+                                settings.name().value(),
+                                action(before.enabled(), enabled),
+                                description.toString()),
                         List.of(changes -> changes.put(after)))
-                .previewing(ProposedRows.of(after));
+                .previewing(ProposedRows.of(after))
+                .recording(new RecordedChange(
+                        null, List.of(new FieldChange.OfValue(List.of("enabled"), !enabled, enabled))));
     }
 
     /// Deletes a cluster; its Directors become standalone, in their states from before it was disabled.
@@ -251,7 +294,8 @@ public final class ClusterEditor {
                             List.of(),
                             author.activityEntry(CLUSTER, name.value(), "DeletedCluster", "released: " + names),
                             writes)
-                    .previewing(ProposedRows.without(name));
+                    .previewing(ProposedRows.without(name))
+                    .recording(RecordedChange.between(RecordedRows.of(row, context.directors()), RecordedState.ABSENT));
         });
     }
 
@@ -289,8 +333,8 @@ public final class ClusterEditor {
     }
 
     private static ChangePlan<ClusterRow> updatePlan(
+            ValidationContext context,
             ChangeAuthor author,
-            String action,
             ClusterRow before,
             ClusterRow edited,
             MemberChanges members,
@@ -300,28 +344,47 @@ public final class ClusterEditor {
         if (unreadable != null) {
             return ChangePlan.rejected(new RowNotUnderstoodException("cluster " + before.name(), unreadable.problem()));
         }
-        var description = RowChangeDescriber.between(before.settings(), edited.settings());
-        if (description.isEmpty() && directors.isEmpty()) {
+        var change = RecordedChange.between(
+                RecordedRows.of(before, context.directors()), RecordedRows.of(edited, context, members));
+        if (change.fields().isEmpty() && directors.isEmpty()) {
             return ChangePlan.unchanged(before, violations.warnings());
-        }
-        if (!directors.isEmpty()) {
-            description.addText("directors: "
-                    + directors.stream()
-                            .map(director -> director.name() + (director.enabled() ? " enabled" : " disabled"))
-                            .collect(Collectors.joining(", ")));
         }
         boolean sameSidecarConfig =
                 ClusterRules.sidecarRelevantValues(before).equals(ClusterRules.sidecarRelevantValues(edited));
         if (!sameSidecarConfig && before.isGrowing()) {
             return ChangePlan.rejected(GrowthRules.checkNotGrowing(before));
         }
+        var action = action(before.settings().enabled(), edited.settings().enabled());
         var after = edited.nextRevision(!sameSidecarConfig);
         return ChangePlan.changed(
                         after,
                         violations.warnings(),
-                        author.activityEntry(CLUSTER, before.name().value(), action, description.toString()),
+                        author.activityEntry(CLUSTER, before.name().value(), action, describe(change, directors)),
                         writes(after, !sameSidecarConfig, members))
-                .previewing(ProposedRows.of(before, after));
+                .previewing(ProposedRows.of(before, after))
+                .recording(change.asUpdateOf(
+                        RecordedChange.ObjectKind.CLUSTER, before.name().value(), before.createdEpochMillis()));
+    }
+
+    private static String action(boolean wasEnabled, boolean enabled) {
+        return wasEnabled == enabled ? "UpdatedCluster" : enabled ? "EnabledCluster" : "DisabledCluster";
+    }
+
+    /// @param switched the Directors that are enabled or disabled, which are named together at the end
+    private static String describe(RecordedChange change, List<DirectorRow> switched) {
+        var switches = switched.stream()
+                .map(row -> "directors." + row.name() + ".enabled")
+                .toList();
+        var description = new ChangeDescription()
+                .addFields(change.fields().stream()
+                        .filter(each -> !switches.contains(each.field()))
+                        .toList());
+        if (!switched.isEmpty()) {
+            description.addText(switched.stream()
+                    .map(row -> row.name() + (row.enabled() ? " enabled" : " disabled"))
+                    .collect(Collectors.joining(", ", "directors: ", "")));
+        }
+        return description.toString();
     }
 
     /// @param newSidecarConfig whether the configuration of the cluster's sidecars changes
@@ -347,20 +410,23 @@ public final class ClusterEditor {
 
     private CompletableFuture<ChangeResult<ClusterRow>> change(
             ClusterName name, @Nullable Long expectedRevision, boolean dryRun, Change change) {
-        return ChangePlan.execute(store, dryRun, records -> {
-            var context = validationContext(records);
-            var readOnly = ClusterRules.checkEditable(context, name);
-            if (!readOnly.isEmpty()) {
-                return ChangePlan.rejected(readOnly);
-            }
-            var row = context.cluster(name);
-            if (row == null) {
-                return ChangePlan.notFound();
-            }
-            return expectedRevision != null && expectedRevision != row.revision()
-                    ? ChangePlan.stale(row.revision())
-                    : change.plan(context, row, records);
-        });
+        return ChangePlan.execute(store, dryRun, records -> plan(records, name, expectedRevision, change));
+    }
+
+    private ChangePlan<ClusterRow> plan(
+            ReadTransaction records, ClusterName name, @Nullable Long expectedRevision, Change change) {
+        var context = validationContext(records);
+        var readOnly = ClusterRules.checkEditable(context, name);
+        if (!readOnly.isEmpty()) {
+            return ChangePlan.rejected(readOnly);
+        }
+        var row = context.cluster(name);
+        if (row == null) {
+            return ChangePlan.notFound();
+        }
+        return expectedRevision != null && expectedRevision != row.revision()
+                ? ChangePlan.stale(row.revision())
+                : change.plan(context, row, records);
     }
 
     private ValidationContext validationContext(ReadTransaction records) {

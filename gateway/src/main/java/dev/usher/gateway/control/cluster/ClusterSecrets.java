@@ -10,9 +10,11 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.EncryptedSecret;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /// Encrypts the secrets of a stored cluster's headers and proxies, and decrypts them for use. Each is bound to its
@@ -33,7 +35,8 @@ public record ClusterSecrets(SecretEncryptor encryptor) {
         }
     }
 
-    private record SecretPlace(Use use, String path, String purpose) {}
+    /// @param field like `path`, but with the name of an issuer in place of its index
+    private record SecretPlace(Use use, String path, String field, String purpose) {}
 
     /// Encrypts the secrets of a request. One that is the same as `before` keeps its ciphertext, and so is no change.
     ClusterRow seal(ClusterRow row, ClusterSettings before, RuleViolationCollector violations) {
@@ -74,17 +77,32 @@ public record ClusterSecrets(SecretEncryptor encryptor) {
         });
     }
 
+    /// All secrets of a stored cluster by their fields, also its private key.
+    static Map<String, EncryptedSecret> ciphertexts(ClusterSettings cluster) {
+        var all = new HashMap<String, EncryptedSecret>();
+        all.put("tls.private_key", cluster.coordination().tls().storedKey());
+        var _ = withSecrets(cluster, (place, secret) -> {
+            if (secret instanceof HeaderSource.SealedSecret(var encrypted)) {
+                all.put(place.field, encrypted);
+            }
+            return secret;
+        });
+        all.values().removeIf(EncryptedSecret::isEmpty);
+        return all;
+    }
+
     private static ClusterSettings withSecrets(
             ClusterSettings cluster, BiFunction<SecretPlace, HeaderSource.Secret, HeaderSource> change) {
         var policies = cluster.policies()
                 .withSecrets((path, secret) ->
-                        change.apply(new SecretPlace(Use.HEADER, path, purpose(cluster.name(), path)), secret));
+                        change.apply(new SecretPlace(Use.HEADER, path, path, purpose(cluster.name(), path)), secret));
         var issuers = new ArrayList<IssuerSettings>();
         for (var issuer : cluster.access().tokens().issuers()) {
             var path = "access.tokens.issuers[" + issuers.size() + "].proxy";
+            var field = "access.tokens.issuers." + issuer.name() + ".proxy";
             var prefix = purpose(cluster.name(), "issuer/" + issuer.name() + "/proxy/");
-            issuers.add(issuer.withSecret(
-                    (address, secret) -> change.apply(new SecretPlace(Use.PROXY, path, prefix + address), secret)));
+            issuers.add(issuer.withSecret((address, secret) ->
+                    change.apply(new SecretPlace(Use.PROXY, path, field, prefix + address), secret)));
         }
         return cluster.withPolicies(policies).withAccess(cluster.access().withIssuers(issuers));
     }

@@ -5,6 +5,8 @@ import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RecordedChange;
+import dev.usher.gateway.control.change.RecordedState;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DeviceRules;
@@ -36,24 +38,40 @@ public final class DeviceEditor {
 
     public CompletableFuture<ChangeResult<DeviceRow>> create(ChangeAuthor author, String json, boolean dryRun) {
         long now = ticker.epochMillis();
-        return ChangePlan.execute(store, dryRun, records -> {
-            var violations = new RuleViolationCollector();
-            var row = DeviceRules.create(validationContext(records), json, now, violations);
-            if (row == null) {
-                return ChangePlan.rejected(violations.errors());
-            }
-            var description = new ChangeDescription()
-                    .addText("type: " + row.type())
-                    .addChange("address", null, row.address())
-                    .addChange("director", null, row.director())
-                    .addChange("cluster", null, row.cluster());
-            return ChangePlan.changed(
-                            row,
-                            List.of(),
-                            author.activityEntry(DEVICE, row.name(), "CreatedDevice", description.toString()),
-                            List.of(changes -> changes.put(row)))
-                    .previewing(ProposedRows.of(row.unassigned(), row));
-        });
+        return ChangePlan.execute(
+                store, dryRun, records -> creationPlan(validationContext(records), author, json, now));
+    }
+
+    /// Creates or updates all Devices in `json`, or none.
+    ///
+    /// @param mayUpdate false refuses a Device that exists with other values
+    public CompletableFuture<ChangeResult<DeviceImport.Counts>> importAll(
+            ChangeAuthor author, String json, boolean mayUpdate, boolean dryRun) {
+        long now = ticker.epochMillis();
+        return ChangePlan.execute(
+                store,
+                dryRun,
+                records -> new DeviceImport(validationContext(records), author, mayUpdate, now).plan(json));
+    }
+
+    static ChangePlan<DeviceRow> creationPlan(ValidationContext context, ChangeAuthor author, String json, long now) {
+        var violations = new RuleViolationCollector();
+        var row = DeviceRules.create(context, json, now, violations);
+        if (row == null) {
+            return ChangePlan.rejected(violations.errors());
+        }
+        var description = new ChangeDescription()
+                .addText("type: " + row.type())
+                .addChange("address", null, row.address())
+                .addChange("director", null, row.director())
+                .addChange("cluster", null, row.cluster());
+        return ChangePlan.changed(
+                        row,
+                        List.of(),
+                        author.activityEntry(DEVICE, row.name(), "CreatedDevice", description.toString()),
+                        List.of(changes -> changes.put(row)))
+                .previewing(ProposedRows.of(row.unassigned(), row))
+                .recording(RecordedChange.between(RecordedState.ABSENT, RecordedRows.of(row)));
     }
 
     /// @param expectedRevision the revision that the caller has seen; null for any
@@ -66,28 +84,36 @@ public final class DeviceEditor {
             }
             return expectedRevision != null && expectedRevision != before.revision()
                     ? ChangePlan.stale(before.revision())
-                    : updatePlan(validationContext(records), author, before, json);
+                    : planUpdate(records, author, before, json);
         });
     }
 
-    private static ChangePlan<DeviceRow> updatePlan(
+    /// The plan of [#update], for a caller with a transaction of its own.
+    public ChangePlan<DeviceRow> planUpdate(
+            ReadTransaction records, ChangeAuthor author, DeviceRow before, String json) {
+        return updatePlan(validationContext(records), author, before, json);
+    }
+
+    static ChangePlan<DeviceRow> updatePlan(
             ValidationContext context, ChangeAuthor author, DeviceRow before, String json) {
         var violations = new RuleViolationCollector();
         var row = DeviceRules.update(context, before, json, violations);
         if (row == null) {
             return ChangePlan.rejected(violations.errors());
         }
-        var description = RowChangeDescriber.between(before, row);
-        if (description.isEmpty()) {
+        var change = RecordedChange.between(RecordedRows.of(before), RecordedRows.of(row));
+        if (change.fields().isEmpty()) {
             return ChangePlan.unchanged(before, List.of());
         }
+        var description = new ChangeDescription().addFields(change.fields());
         var after = row.nextRevision();
         return ChangePlan.changed(
                         after,
                         violations.warnings(),
                         author.activityEntry(DEVICE, row.name(), "UpdatedDevice", description.toString()),
                         List.of(changes -> changes.put(after)))
-                .previewing(ProposedRows.of(before, after));
+                .previewing(ProposedRows.of(before, after))
+                .recording(change.asUpdateOf(RecordedChange.ObjectKind.DEVICE, row.name(), row.createdEpochMillis()));
     }
 
     public CompletableFuture<ChangeResult<DeviceRow>> delete(
@@ -105,7 +131,8 @@ public final class DeviceEditor {
                             List.of(),
                             author.activityEntry(DEVICE, name, "DeletedDevice", "type: " + row.type()),
                             List.of(changes -> changes.removeDevice(name)))
-                    .previewing(ProposedRows.of(row, row.unassigned()));
+                    .previewing(ProposedRows.of(row, row.unassigned()))
+                    .recording(RecordedChange.between(RecordedRows.of(row), RecordedState.ABSENT));
         });
     }
 

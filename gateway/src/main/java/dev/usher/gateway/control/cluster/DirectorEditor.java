@@ -2,8 +2,11 @@ package dev.usher.gateway.control.cluster;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
+import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RecordedChange;
+import dev.usher.gateway.control.change.RecordedState;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.control.cluster.rules.DirectorRules;
@@ -79,14 +82,15 @@ public final class DirectorEditor {
             }
             var description = "type: " + row.type().label() + (row.enabled() ? "" : "; disabled");
             return ChangePlan.changed(
-                    new CreatedDirector(row, dryRun ? null : key),
-                    violations.warnings(),
-                    author.activityEntry(DIRECTOR, row.name().value(), "CreatedDirector", description),
-                    List.of(
-                            changes -> changes.put(row),
-                            changes -> changes.put(newEnrolment(row.name(), key)),
-                            // A former Director of that name may have left its sidecar in a cluster.
-                            changes -> changes.assignSidecars(List.of(row.name()), null)));
+                            new CreatedDirector(row, dryRun ? null : key),
+                            violations.warnings(),
+                            author.activityEntry(DIRECTOR, row.name().value(), "CreatedDirector", description),
+                            List.of(
+                                    changes -> changes.put(row),
+                                    changes -> changes.put(newEnrolment(row.name(), key)),
+                                    // A former Director of that name may have left its sidecar in a cluster.
+                                    changes -> changes.assignSidecars(List.of(row.name()), null)))
+                    .recording(RecordedChange.between(RecordedState.ABSENT, RecordedRows.of(row)));
         });
     }
 
@@ -162,14 +166,15 @@ public final class DirectorEditor {
             var violations = SingleDirectorRules.checkDelete(context, name);
             return violations.isEmpty()
                     ? ChangePlan.changed(
-                            row,
-                            List.of(),
-                            author.activityEntry(
-                                    DIRECTOR,
-                                    name.value(),
-                                    "DeletedDirector",
-                                    "type: " + row.type().label()),
-                            List.of(changes -> changes.removeDirector(name)))
+                                    row,
+                                    List.of(),
+                                    author.activityEntry(
+                                            DIRECTOR,
+                                            name.value(),
+                                            "DeletedDirector",
+                                            "type: " + row.type().label()),
+                                    List.of(changes -> changes.removeDirector(name)))
+                            .recording(RecordedChange.between(RecordedRows.of(row), RecordedState.ABSENT))
                     : ChangePlan.rejected(violations);
         });
     }
@@ -184,16 +189,18 @@ public final class DirectorEditor {
 
     private static ChangePlan<DirectorRow> updatePlan(
             ChangeAuthor author, String action, DirectorRow before, DirectorRow edited) {
-        var description = RowChangeDescriber.between(before, edited);
-        if (description.isEmpty()) {
+        var change = RecordedChange.between(RecordedRows.of(before), RecordedRows.of(edited));
+        if (change.fields().isEmpty()) {
             return ChangePlan.unchanged(before, List.of());
         }
+        var description = new ChangeDescription().addFields(change.fields());
         var after = edited.revision() == before.revision() ? DirectorRules.nextRevision(edited) : edited;
         return ChangePlan.changed(
-                after,
-                List.of(),
-                author.activityEntry(DIRECTOR, before.name().value(), action, description.toString()),
-                List.of(changes -> changes.put(after)));
+                        after,
+                        List.of(),
+                        author.activityEntry(DIRECTOR, before.name().value(), action, description.toString()),
+                        List.of(changes -> changes.put(after)))
+                .recording(change);
     }
 
     private interface Change {

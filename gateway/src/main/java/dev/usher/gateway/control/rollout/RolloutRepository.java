@@ -109,24 +109,29 @@ public final class RolloutRepository {
     /// What storing `changed` would do to its Directors' versions; empty for nothing. A disabled cluster also names
     /// a rollout that was planned before, because `usher apply` may enable it next.
     public CompletableFuture<Optional<PlannedRollout>> plannedBy(ClusterSettings changed) {
+        return changed.policies().update() == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : store.read(transaction -> plannedBy(transaction, changed));
+    }
+
+    /// The same within a transaction.
+    public Optional<PlannedRollout> plannedBy(ReadTransaction transaction, ClusterSettings changed) {
         var update = changed.policies().update();
         if (update == null) {
-            return CompletableFuture.completedFuture(Optional.empty());
+            return Optional.empty();
         }
-        return store.read(transaction -> {
-            var present = sidecars(transaction, changed.name())
-                    .map(ClusterSidecars::update)
-                    .orElse(null);
-            if (changed.enabled() && present != null && present.values().equals(update.values())) {
-                return Optional.empty();
-            }
-            var stored = StoredClusterUpdate.read(transaction, changed.name(), ticker);
-            long now = stored.readMillis();
-            var before = stored.state().withSettingsOf(observer.gateway(), present, now);
-            // Observing restarts the soak of a Director that is not available, so it must see the real ones.
-            var observed = observer.observe(cluster(transaction, changed.name()).orElse(changed), stored, transaction);
-            return Optional.ofNullable(PlannedRollout.ofSettings(before, observer.gateway(), update, observed, now));
-        });
+        var present = sidecars(transaction, changed.name())
+                .map(ClusterSidecars::update)
+                .orElse(null);
+        if (changed.enabled() && present != null && present.values().equals(update.values())) {
+            return Optional.empty();
+        }
+        var stored = StoredClusterUpdate.read(transaction, changed.name(), ticker);
+        long now = stored.readMillis();
+        var before = stored.state().withSettingsOf(observer.gateway(), present, now);
+        // Observing restarts the soak of a Director that is not available, so it must see the real ones.
+        var observed = observer.observe(cluster(transaction, changed.name()).orElse(changed), stored, transaction);
+        return Optional.ofNullable(PlannedRollout.ofSettings(before, observer.gateway(), update, observed, now));
     }
 
     /// No coordinator remembers a view of a pool, which is known to be idle without the store.

@@ -15,10 +15,19 @@ import org.jspecify.annotations.Nullable;
 public record ActivityLogEntry(
         String user, String userIp, String objectType, String object, String action, String description) {
 
+    public ActivityLogEntry withDescription(String text) {
+        return new ActivityLogEntry(user, userIp, objectType, object, action, text);
+    }
+
     /// An entry as stored.
     ///
     /// @param id increases with time
-    public record SavedEntry(long id, ActivityLogEntry entry, long createdEpochMillis) {}
+    /// @param changes the changed fields as JSON; null if they were not read, or not recorded
+    public record SavedEntry(
+            long id,
+            ActivityLogEntry entry,
+            long createdEpochMillis,
+            @Nullable String changes) {}
 
     /// One page of entries, newest first. It may be short or even empty although more entries follow.
     ///

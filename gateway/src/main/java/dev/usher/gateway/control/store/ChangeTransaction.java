@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// A transaction that changes the estate for an operator. `put` inserts a row or replaces it.
 public interface ChangeTransaction extends ReadTransaction {
 
-    void logActivity(ActivityLogEntry entry);
+    default void logActivity(ActivityLogEntry entry) {
+        logActivity(entry, "");
+    }
+
+    /// @param changes the changed fields as JSON; empty for none
+    void logActivity(ActivityLogEntry entry, String changes);
 
     /// Has all gateways notice a request about a cluster that consists of its activity log entry alone.
     void markClustersChanged();

@@ -1,6 +1,7 @@
 package dev.usher.gateway.control.store;
 
 import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.gateway.core.model.ClusterName;
@@ -26,18 +27,17 @@ public record DeviceRow(
         long revision,
         long createdEpochMillis) {
 
-    private static final Pattern TYPE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._/+-]{0,63}");
+    private static final Pattern TYPE = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FFFE}\\x{FFFF}]{1,64}");
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
     private static final IpAddress BROADCAST = IpAddress.v4(0xffff_ffff);
-    private static final String TYPE_EXPECTED =
-            "1 to 64 letters, digits, spaces, '.', '_', '/', '+' or '-', the first one a letter or digit";
+    private static final String TYPE_EXPECTED = "a text of 1 to 64 characters, on one line";
 
     public static final Section<DeviceRow> KEYS = Section.of(
             DeviceRow.class,
             Keys.value("name", NameSyntax.EXPECTED, NameSyntax::parse)
                     .required()
                     .doc("It must be unique."),
-            Keys.value("type", TYPE_EXPECTED, DeviceRow::parseType)
+            Keys.freeText("type", TYPE_EXPECTED, DeviceRow::parseType)
                     .required()
                     .doc("Free text of at most 64 characters, such as `firewall`."),
             Keys.value("address", "one IP address that a Device can send from", DeviceRow::parseAddress)
@@ -58,6 +58,15 @@ public record DeviceRow(
         return new DeviceRow(name, type, address, director, cluster, revision + 1, createdEpochMillis);
     }
 
+    /// The form in which a typed address is stored and compared; null if it is not valid.
+    public static @Nullable String addressOrNull(String typed) {
+        try {
+            return parseAddress(TypedText.strip(typed));
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
+    }
+
     private static String parseAddress(String text) {
         if (!ADDRESS.matcher(text).matches()) {
             throw new IllegalArgumentException("not one address");
@@ -71,7 +80,7 @@ public record DeviceRow(
     }
 
     private static String parseType(String text) {
-        if (!TYPE.matcher(text).matches()) {
+        if (text.isBlank() || !TYPE.matcher(text).matches()) {
             throw new IllegalArgumentException("not a type");
         }
         return text;

@@ -102,6 +102,11 @@ public interface ReadTransaction {
     /// Examines a limited number of entries, so that the cost does not depend on the length of the log.
     ActivityLogEntry.Page activity(ActivityLogEntry.Query query);
 
+    /// Unlike [#activity], it has the changed fields, and all of a long description. Long entries make a page short.
+    ActivityLogEntry.Page wholeActivity(ActivityLogEntry.Query query);
+
+    Optional<ActivityLogEntry.SavedEntry> wholeActivityEntry(long id);
+
     Optional<LoginSessionRow> session(String digest);
 
     /// All login sessions, unsorted. Those that have expired stay until the next login.

@@ -1,11 +1,11 @@
 package dev.usher.gateway.control.token;
 
-import dev.usher.foundation.setting.Difference;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.change.ChangeAuthor;
 import dev.usher.gateway.control.change.ChangeDescription;
 import dev.usher.gateway.control.change.ChangePlan;
 import dev.usher.gateway.control.change.ChangeResult;
+import dev.usher.gateway.control.change.RecordedChange;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.ActivityLogEntry;
@@ -106,13 +106,14 @@ public record AccessTokenLifecycle(
                     .filter(old -> old.cluster().equals(cluster))
                     .toList();
             return ChangePlan.changed(
-                    new CreatedToken(row, dryRun || imported ? null : value, dryRun),
-                    List.of(),
-                    entry(author, cluster, (imported ? "imported token " : "created token ") + describe(row)),
-                    List.of(changes -> {
-                        changes.put(row);
-                        AccessTokenRules.revokedToDelete(revoked).forEach(old -> changes.removeToken(old.id()));
-                    }));
+                            new CreatedToken(row, dryRun || imported ? null : value, dryRun),
+                            List.of(),
+                            entry(author, cluster, (imported ? "imported token " : "created token ") + describe(row)),
+                            List.of(changes -> {
+                                changes.put(row);
+                                AccessTokenRules.revokedToDelete(revoked).forEach(old -> changes.removeToken(old.id()));
+                            }))
+                    .recording(RecordedTokens.between(List.of(), List.of(row)));
         });
     }
 
@@ -142,10 +143,11 @@ public record AccessTokenLifecycle(
             return rows.isEmpty()
                     ? ChangePlan.unchanged(outcome, List.of())
                     : ChangePlan.changed(
-                            outcome,
-                            List.of(),
-                            entry(author, cluster, TokenImport.describe(rows)),
-                            List.of(changes -> rows.forEach(changes::put)));
+                                    outcome,
+                                    List.of(),
+                                    entry(author, cluster, TokenImport.describe(rows)),
+                                    List.of(changes -> rows.forEach(changes::put)))
+                            .recording(RecordedTokens.between(List.of(), rows));
         });
     }
 
@@ -171,14 +173,21 @@ public record AccessTokenLifecycle(
                             List.of(),
                             entry(author, cluster, description),
                             List.of(changes -> changes.put(old), changes -> changes.put(next)))
-                    .previewing(ProposedRows.of(old));
+                    .previewing(ProposedRows.of(old))
+                    .recording(RecordedTokens.between(List.of(row), List.of(old, next)));
         });
     }
 
     /// Replaces those settings of a stored token whose keys `json` has.
     public CompletableFuture<ChangeResult<TokenRow>> update(
             ChangeAuthor author, ClusterName cluster, String id, String json, boolean dryRun) {
-        return changeStored(cluster, id, dryRun, (transaction, row) -> {
+        return ChangePlan.execute(store, dryRun, transaction -> planUpdate(transaction, author, cluster, id, json));
+    }
+
+    /// The plan of [#update], for a caller with a transaction of its own.
+    public ChangePlan<TokenRow> planUpdate(
+            ReadTransaction records, ChangeAuthor author, ClusterName cluster, String id, String json) {
+        return planStored(records, cluster, id, (transaction, row) -> {
             var violations = new RuleViolationCollector();
             var before = TokenChange.of(row);
             var change = violations.read(json, body -> TokenChange.KEYS.readOver(before, body));
@@ -193,19 +202,25 @@ public record AccessTokenLifecycle(
 
     private <T> CompletableFuture<ChangeResult<T>> changeStored(
             ClusterName cluster, String id, boolean dryRun, BiFunction<ReadTransaction, TokenRow, ChangePlan<T>> plan) {
-        return ChangePlan.execute(store, dryRun, transaction -> {
-            if (declared.get().cluster(cluster) != null) {
-                return declaredInFile(cluster);
-            }
-            var row = transaction.token(id).orElse(null);
-            if (row == null || !row.cluster().equals(cluster)) {
-                return ChangePlan.notFound();
-            }
-            return row.revokedEpochMillis() == null
-                    ? plan.apply(transaction, row)
-                    : ChangePlan.rejected(
-                            Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
-        });
+        return ChangePlan.execute(store, dryRun, transaction -> planStored(transaction, cluster, id, plan));
+    }
+
+    private <T> ChangePlan<T> planStored(
+            ReadTransaction transaction,
+            ClusterName cluster,
+            String id,
+            BiFunction<ReadTransaction, TokenRow, ChangePlan<T>> plan) {
+        if (declared.get().cluster(cluster) != null) {
+            return declaredInFile(cluster);
+        }
+        var row = transaction.token(id).orElse(null);
+        if (row == null || !row.cluster().equals(cluster)) {
+            return ChangePlan.notFound();
+        }
+        return row.revokedEpochMillis() == null
+                ? plan.apply(transaction, row)
+                : ChangePlan.rejected(
+                        Code.INVALID_VALUE, "token " + row.name() + " is revoked (expected: a token that is not)");
     }
 
     private static ChangePlan<TokenRow> updatePlan(ChangeAuthor author, TokenRow before, TokenRow after) {
@@ -213,14 +228,16 @@ public record AccessTokenLifecycle(
             return ChangePlan.unchanged(before, List.of());
         }
         var description = new ChangeDescription().addText("changed token " + before.name() + " (" + before.id() + ")");
-        Difference.between(TokenChange.KEYS, TokenChange.of(before), TokenChange.of(after))
-                .forEach(each -> description.addChange(each.key(), each.before(), each.after()));
+        var change = RecordedChange.between(RecordedTokens.settingsOf(before), RecordedTokens.settingsOf(after));
+        description.addFields(change.fields());
         return ChangePlan.changed(
                         after,
                         List.of(),
                         entry(author, before.cluster(), description.toString()),
                         List.of(changes -> changes.put(after)))
-                .previewing(ProposedRows.of(after));
+                .previewing(ProposedRows.of(after))
+                .recording(
+                        change.asUpdateOf(RecordedChange.ObjectKind.TOKEN, before.id(), before.createdEpochMillis()));
     }
 
     private static <T> ChangePlan<T> declaredInFile(ClusterName cluster) {
@@ -252,7 +269,8 @@ public record AccessTokenLifecycle(
                             List.of(),
                             entry(author, cluster, "revoked token " + row.name() + " (" + row.id() + ")"),
                             List.of(changes -> twin.ifPresent(changes::removeToken), changes -> changes.put(revoked)))
-                    .previewing(ProposedRows.of(revoked));
+                    .previewing(ProposedRows.of(revoked))
+                    .recording(RecordedTokens.between(List.of(row), List.of(revoked)));
         });
     }
 

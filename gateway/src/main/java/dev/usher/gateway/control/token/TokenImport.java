@@ -30,7 +30,6 @@ public final class TokenImport {
     static final Section<List<AccessTokenRequestBody>> KEYS =
             Section.around(Keys.list("tokens", AccessTokenRequestBody.KEYS));
 
-    private static final int NAMES_LOGGED_MAX = 20;
     private static final TokenDigest OF_NOTHING = TokenDigest.of(Sha256.create().digest());
 
     private final ReadTransaction records;
@@ -125,11 +124,6 @@ public final class TokenImport {
     }
 
     static String describe(List<TokenRow> rows) {
-        return "imported tokens "
-                + rows.stream()
-                        .limit(NAMES_LOGGED_MAX)
-                        .map(row -> row.name().value())
-                        .collect(Collectors.joining(", "))
-                + (rows.size() > NAMES_LOGGED_MAX ? " and " + (rows.size() - NAMES_LOGGED_MAX) + " more" : "");
+        return "imported tokens " + rows.stream().map(row -> row.name().value()).collect(Collectors.joining(", "));
     }
 }

@@ -501,6 +501,30 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /activity/{id}/revert:
+    parameters:
+      - {$ref: "#/components/parameters/ActivityId"}
+    post:
+      operationId: revertActivity
+      summary: Take back an update of a cluster, a token or a Device
+      description: An ordinary change, which needs the permission to update that object. Later changes of other values stay.
+      tags: [Gateway]
+      x-permissions: [CLUSTER_UPDATE, DEVICE_UPDATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      responses:
+        "200":
+          description: What the revert changes
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Revert"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /directors:
     get:
       operationId: listDirectors
@@ -1749,6 +1773,35 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /import-devices:
+    post:
+      operationId: importDevices
+      summary: Create or update several Devices
+      description: Imports all or none. A Device that exists with other values is updated, which needs DEVICE_UPDATE.
+      tags: [Devices]
+      x-permissions: [DEVICE_CREATE]
+      parameters:
+        - {$ref: "#/components/parameters/DryRun"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/DeviceImport"}
+            example: {devices: [{name: switch-1, type: switch, address: 10.1.0.9}]}
+      responses:
+        "200":
+          description: How many were new, and how many had other values
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DevicesImported"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "409": {$ref: "#/components/responses/Conflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
   /devices:
     get:
       operationId: listDevices
@@ -1922,6 +1975,7 @@ components:
     Cluster: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: eu-north}
     Device: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}, example: firewall-7}
     Names: {name: names, in: query, schema: {type: string}, description: "At most 100 names, separated by commas"}
+    ActivityId: {name: id, in: path, required: true, schema: {type: integer}}
     TokenId: {name: id, in: path, required: true, schema: {type: string}}
     IfMatch: {name: If-Match, in: header, required: true, schema: {type: string}, description: ETag of the object as it was last read}
     IfMatchOptional: {name: If-Match, in: header, schema: {type: string}, description: ETag that the object must still have}
@@ -3179,6 +3233,20 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         # keys of device
+    DeviceImport:
+      type: object
+      additionalProperties: false
+      required: [devices]
+      properties:
+        devices: {type: array, minItems: 1, maxItems: 250, items: {$ref: "#/components/schemas/DeviceUpdate"}, description: "Each needs a name, and a new one a type"}
+    DevicesImported:
+      type: object
+      required: [imported, updated, unchanged]
+      properties:
+        imported: {type: integer}
+        updated: {type: integer}
+        unchanged: {type: integer}
+        warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}}
     DeviceCreate:
       allOf:
         - $ref: "#/components/schemas/DeviceUpdate"
@@ -3237,6 +3305,28 @@ components:
         action: {type: string}
         description: {type: string}
         created_at: {$ref: "#/components/schemas/Time"}
+        changes: {type: array, items: {$ref: "#/components/schemas/FieldChange"}, description: Absent in the entries of releases up to 0.5.0}
+        revertible: {type: boolean, description: "Whether it is an update of a stored cluster, token or Device. A dry run of its revert says whether that is still possible"}
+    FieldChange:
+      type: object
+      required: [field]
+      properties:
+        field: {type: string, description: "The key path, as in `directors.d-1.port`"}
+        old: {type: [string, number, boolean, object, array, "null"], description: Null for no value}
+        new: {type: [string, number, boolean, object, array, "null"]}
+        added: {type: array, description: "A list has added, removed and moved in place of old and new"}
+        removed: {type: array}
+        moved: {type: array}
+        secret: {enum: [set, replaced, removed], description: A secret has only this}
+    Revert:
+      type: object
+      required: [object_type, object, description, changes]
+      properties:
+        object_type: {type: string}
+        object: {type: string}
+        description: {type: string}
+        changes: {type: array, items: {$ref: "#/components/schemas/FieldChange"}}
+        warnings: {type: array, items: {$ref: "#/components/schemas/Fault"}}
     Page:
       type: object
       required: [items, next_cursor]

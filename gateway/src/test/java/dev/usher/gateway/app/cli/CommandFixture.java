@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.api.StoredTestEstate;
 import dev.usher.gateway.control.api.TestApiDependencies;
@@ -28,6 +29,7 @@ import dev.usher.gateway.core.status.ListenerDevices;
 import dev.usher.gateway.testkit.FixedOverview;
 import dev.usher.membership.protocol.proto.Status;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
@@ -127,6 +129,13 @@ abstract class CommandFixture {
                 new DirectorName(director),
                 new SidecarStatusReport(
                         DirectorRosterEntry.State.HEALTHY, "", 0, 0, 0, Status.getDefaultInstance(), 0));
+    }
+
+    /// That of the activity log.
+    final JsonObject newestEntry() {
+        return AdminApiClient.items(
+                        new JsonObject(run("get activity --limit 1 -o json").ok()))
+                .getFirst();
     }
 
     final Result run(String line) {

@@ -112,6 +112,11 @@ public final class CommandTour extends CommandFixture {
         var importLine = "import tokens --cluster made -f -";
         record(importLine, importLine, "kept " + "5e".repeat(32) + " tenant=acme\n")
                 .ok();
+        var devicesLine = "import devices -f -";
+        record(devicesLine, devicesLine, "name,type\nsw,switch\n").ok();
+        run(devicesLine, "name,type\nsw,router\n").ok();
+        record("revert ENTRY --yes", "revert " + newestEntry().getLong("id") + " --yes", "")
+                .ok();
         var rotateLine = "rotate token kept --cluster made";
         record(rotateLine, rotateLine, "").ok();
         var stopped = run("rollout run " + ClusterFixtures.CLUSTER + " -o json -- true");

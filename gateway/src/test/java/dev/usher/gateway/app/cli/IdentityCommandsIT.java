@@ -29,7 +29,7 @@ class IdentityCommandsIT extends CommandFixture {
                 .contains("attributes.tenant", "on one line");
 
         assertThat(run("apply -f -", token.formatted("null")).ok()).contains("- attributes.tenant: globex");
-        assertThat(run("export").ok()).doesNotContain("attributes");
+        assertThat(run("export").ok()).contains("attributes: {}");
     }
 
     @Test

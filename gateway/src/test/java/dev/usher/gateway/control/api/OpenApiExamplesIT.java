@@ -96,10 +96,12 @@ class OpenApiExamplesIT {
             "listDeviceAccounts",
             "getDevice",
             "updateDevice",
+            "listActivity",
+            "revertActivity",
+            "importDevices",
             "deleteDevice",
             "deleteCluster",
-            "exportActivity",
-            "listActivity");
+            "exportActivity");
 
     private final JsonObject document = OpenApiDocument.read();
     private final StoredTestEstate estate;
@@ -202,6 +204,11 @@ class OpenApiExamplesIT {
     private void remember(String id, HttpResponse<String> response) {
         switch (id) {
             case "createToken", "openTap" -> token = new JsonObject(response.body()).getString("id");
+            case "listActivity" ->
+                token = new JsonObject(response.body())
+                        .getJsonArray("items")
+                        .getJsonObject(0)
+                        .getString("id");
             case "login" -> {
                 csrf = new JsonObject(response.body()).getString("csrf");
                 cookie = response.headers()

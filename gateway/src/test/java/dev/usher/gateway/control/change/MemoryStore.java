@@ -131,7 +131,7 @@ public final class MemoryStore implements Store {
     @Override
     public void close() {}
 
-    private static final class Rows implements NoLoginSessions, DerivedTokenQueries {
+    private static final class Rows implements NoLoginSessions, NoActivityQueries, DerivedTokenQueries {
 
         private final Map<DirectorName, DirectorRow> directors =
                 new TreeMap<>(Comparator.comparing(DirectorName::value));
@@ -174,7 +174,7 @@ public final class MemoryStore implements Store {
         }
 
         @Override
-        public void logActivity(ActivityLogEntry entry) {
+        public void logActivity(ActivityLogEntry entry, String changes) {
             activityLogged = true;
             log.add(entry);
         }
@@ -388,11 +388,6 @@ public final class MemoryStore implements Store {
         @Override
         public Optional<DeviceRow> device(String name) {
             return Optional.ofNullable(devices.get(name));
-        }
-
-        @Override
-        public ActivityLogEntry.Page activity(ActivityLogEntry.Query query) {
-            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.gateway.control.change.ChangeResult.Rejected;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolation.Kind;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,14 +40,20 @@ class RuleViolationCollectorTest {
 
     @Test
     void aDescriptionListsOldAndNewValues() {
+        var before = new RecordedState(
+                JsonObject.of("sources", List.of("a", "b"), "order", List.of("a", "b"))
+                        .getMap(),
+                Map.of("key", "1", "other", "1"));
+        var after = new RecordedState(
+                JsonObject.of("sources", List.of("b", "c"), "order", List.of("b", "a"))
+                        .getMap(),
+                Map.of("key", "2", "other", "1"));
+
         var description = new ChangeDescription()
                 .addChange("port", 8081, 8082)
                 .addChange("same", 1, 1)
                 .addChange("director", null, "d-1")
-                .addListChange("sources", List.of("a", "b"), List.of("b", "c"))
-                .addListChange("order", List.of("a", "b"), List.of("b", "a"))
-                .addSecretChange("key", true)
-                .addSecretChange("other", false);
+                .addFields(before.changesTo(after));
 
         assertThat(description)
                 .hasToString("port: 8081 → 8082; director: none → d-1; sources: +c, -a; order: reordered;"
@@ -53,14 +61,11 @@ class RuleViolationCollectorTest {
     }
 
     @Test
-    void aDescriptionIsOneLineOfAtMost4000Characters() {
+    void aDescriptionIsOneWholeLine() {
         var description = new ChangeDescription()
                 .addChange("path", "a\nb", "x".repeat(300))
                 .addText("y".repeat(5000));
 
-        assertThat(description.toString())
-                .hasSize(4000)
-                .startsWith("path: a b → xxx")
-                .doesNotContain("\n");
+        assertThat(description.toString()).isEqualTo("path: a b → " + "x".repeat(300) + "; " + "y".repeat(5000));
     }
 }

@@ -228,8 +228,8 @@ class ClusterEditorTest {
                 .containsExactly(tuple("127.9.9.9", 9100), tuple("127.0.0.2", 9100), tuple("127.0.0.3", 9300));
         assertThat(editors.lastEntry().action()).isEqualTo("UpdatedCluster");
         assertThat(editors.lastEntry().description())
-                .isEqualTo("directors.d-1.address: 127.0.0.1 → 127.9.9.9; directors.d-3.port: 9100 → 9300;"
-                        + " access.restriction.enabled: false → true; access.restriction.sources: +10.0.0.0/8;"
+                .isEqualTo("access.restriction.enabled: false → true; access.restriction.sources: +10.0.0.0/8;"
+                        + " directors.d-1.address: 127.0.0.1 → 127.9.9.9; directors.d-3.port: 9100 → 9300;"
                         + " health.path: /health → /up");
     }
 

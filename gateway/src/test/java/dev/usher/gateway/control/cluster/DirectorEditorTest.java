@@ -7,6 +7,7 @@ import static dev.usher.gateway.control.cluster.TestClusterEditing.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.control.change.ChangeResult;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.control.store.CertificateAuthorityAndEnrolmentRows;
@@ -54,7 +55,8 @@ class DirectorEditorTest {
         var longest = "d".repeat(64);
 
         assertThat(refused(create("{\"name\": \"ab\", \"type\": \"managed\"}")))
-                .containsExactly("/name name_too_short: name: ab (expected: 3 to 64 characters)");
+                .containsExactly("/name name_too_short: name: ab (expected: 3 to 64 " + NameSyntax.CHARACTERS
+                        + ", such as ab-director)");
         assertThat(codes(create("{\"name\": \"" + longest + "d\", \"type\": \"managed\"}")))
                 .containsExactly("invalid_value");
         assertThat(done(create("{\"name\": \"abc\", \"type\": \"managed\"}"))).isNotNull();
@@ -88,7 +90,8 @@ class DirectorEditorTest {
                         "/port invalid_value: port: 70000 (expected: 1..65534)",
                         "/weigth unknown_key: weigth: unknown key (expected: name, type, address, port, services, description, enabled)",
                         "/services/otlp.grpc invalid_value: services.otlp.grpc: 0 (expected: 1..65535)",
-                        "/name name_too_short: name: ab (expected: 3 to 64 characters)");
+                        "/name name_too_short: name: ab (expected: 3 to 64 " + NameSyntax.CHARACTERS
+                                + ", such as ab-director)");
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.usher.gateway.control.api.resource.diagnostics.ExplainApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.GatewayApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.IncidentApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.OverviewApiHandlers;
+import dev.usher.gateway.control.api.resource.diagnostics.RevertApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.StatusApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.TapApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.TrafficApiHandlers;
@@ -79,6 +80,7 @@ final class ApiOperationTable {
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());
         operations.addAll(new TapApiHandlers(vertx, reader, dependencies).operations());
         operations.addAll(new ActivityLogApiHandlers(store).operations());
+        operations.add(new RevertApiHandler(store).operation());
         return List.copyOf(operations);
     }
 }

@@ -36,6 +36,7 @@ public final class ClusterRules {
 
     /// Reads a request that creates a cluster.
     public static ClusterRequestBody readNew(ConfigSection section, ValidationContext context) {
+        NewNameRule.checkSyntax(section, "cluster");
         // The type is not that of the base, as its default depends on the request.
         var settings =
                 Objects.requireNonNull(OTHER_KEYS.getter("type", _ -> null).readPart(ClusterSettings.BLANK, section));

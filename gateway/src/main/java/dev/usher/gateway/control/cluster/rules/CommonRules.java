@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /// The rules that clusters, Directors and Devices have in common.
 final class CommonRules {
 
-    private static final int NAME_MIN = 3;
     private static final String RECREATE = "; delete it and create another)";
 
     private CommonRules() {}
@@ -21,8 +20,9 @@ final class CommonRules {
     /// @param stored the names in the store, and `declared` those in the configuration file
     static void checkNewName(
             String name, String kind, Stream<?> stored, Stream<?> declared, RuleViolationCollector violations) {
-        if (name.length() < NAME_MIN) {
-            violations.addAt("name", Code.NAME_TOO_SHORT, name + " (expected: 3 to 64 characters)");
+        if (name.length() < NewNameRule.LENGTH_MIN) {
+            violations.addAt(
+                    "name", Code.NAME_TOO_SHORT, name + " (expected: " + NewNameRule.expected(name, kind) + ")");
         }
         checkNameFree(name, kind, stored, declared, problem -> violations.addAt("name", Code.NAME_TAKEN, problem));
     }

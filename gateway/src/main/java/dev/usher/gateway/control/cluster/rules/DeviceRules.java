@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Validates creation, change and assignment of Devices.
 public final class DeviceRules {
 
-    static final int COUNT_MAX = 100_000;
+    public static final int COUNT_MAX = 100_000;
 
     private DeviceRules() {}
 

@@ -49,6 +49,7 @@ public final class DirectorRules {
     private record NewDirector(DirectorRow row, boolean named) {}
 
     private static NewDirector readNew(ConfigSection section, long now) {
+        NewNameRule.checkSyntax(section, "Director");
         var name = DirectorSettings.NAME.read(section);
         var type = Objects.requireNonNullElse(DirectorRow.TYPE.read(section), ManagementMode.SELF_MANAGED);
         var blank = new DirectorRow(DirectorSettings.blank(name), type, null, false, 1, now);

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ final class SqlActivityQuery {
 
     /// Number of entries examined for one page at most.
     static final int SCANNED_ENTRIES_MAX = 20_000;
+
+    /// Without the column `search`, which has all of a long description.
+    private static final String SELECT =
+            "select id, user_name, user_ip, object_type, object, action, description, created from activity where ";
 
     private static final String NEWEST_FIRST = " order by created desc, id desc limit ?";
 
@@ -67,6 +72,10 @@ final class SqlActivityQuery {
         return new SqlActivityQuery(sql, query, Collections.min(List.of(cursor(sql, query), until))).read();
     }
 
+    static Optional<ActivityLogEntry.SavedEntry> find(SqlStatementRunner sql, long id) {
+        return sql.findFirst(SELECT + "id = ?", SqlActivityQuery::entry, id);
+    }
+
     /// The position of the last entry of the page before.
     private static Position cursor(SqlStatementRunner sql, ActivityLogEntry.Query query) {
         return query.beforeId() == Long.MAX_VALUE
@@ -102,7 +111,7 @@ final class SqlActivityQuery {
                 row.text("object"),
                 row.text("action"),
                 row.text("description"));
-        return new ActivityLogEntry.SavedEntry(row.number("id"), entry, row.number("created"));
+        return new ActivityLogEntry.SavedEntry(row.number("id"), entry, row.number("created"), null);
     }
 
     /// The indexed value of each subquery.
@@ -148,7 +157,7 @@ final class SqlActivityQuery {
     /// Filters on other columns are written as `column || ''`, so that they cannot use an index: SQLite
     /// would consider each index equally good.
     private String subquery(String key, Position end, List<Object> values) {
-        var where = new StringBuilder("select * from (select * from activity where " + indexColumn()
+        var where = new StringBuilder("select * from (" + SELECT + indexColumn()
                 + " = ? and (created, id) >= (?, ?) and (created, id) < (?, ?)");
         Stream.of(key, end.created, end.id, start.created, start.id).forEach(values::add);
         if (filtersByObject || filtersByAction) {

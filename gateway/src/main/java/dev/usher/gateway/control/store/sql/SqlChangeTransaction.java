@@ -63,18 +63,20 @@ final class SqlChangeTransaction extends SqlReadTransaction implements ChangeTra
     }
 
     @Override
-    public void logActivity(ActivityLogEntry entry) {
+    public void logActivity(ActivityLogEntry entry, String changes) {
         activityLogged = true;
+        long id = counters.incrementAndGet("activity");
+        var start = new SqlActivityDetails(sql).add(id, entry.description(), changes);
         var searchText = SqlActivityQuery.caseFolded(entry.description() + "\n" + entry.object() + "\n" + entry.user());
         sql.update(
                 ADD_ACTIVITY,
-                counters.incrementAndGet("activity"),
+                id,
                 entry.user(),
                 entry.userIp(),
                 entry.objectType(),
                 entry.object(),
                 entry.action(),
-                entry.description(),
+                start,
                 searchText,
                 ticker.epochMillis());
     }

@@ -288,6 +288,16 @@ class SqlReadTransaction implements ReadTransaction {
     }
 
     @Override
+    public final ActivityLogEntry.Page wholeActivity(ActivityLogEntry.Query query) {
+        return new SqlActivityDetails(sql).complete(activity(query));
+    }
+
+    @Override
+    public final Optional<ActivityLogEntry.SavedEntry> wholeActivityEntry(long id) {
+        return SqlActivityQuery.find(sql, id).map(new SqlActivityDetails(sql)::complete);
+    }
+
+    @Override
     public final Optional<LoginSessionRow> session(String digest) {
         return find(RowFormat.SESSION, "digest", digest);
     }

@@ -3,6 +3,7 @@ import { capitalised, listing, time, TYPES } from '../format.js';
 import { html } from '../lit.js';
 
 const CHANGES_SHOWN = 3;
+const CHARACTERS_SHOWN = 240;
 
 const UPDATE_VERBS = {
   StartedRollout: 'Started',
@@ -17,23 +18,41 @@ const SWITCH = /(?<![\w.-])(?:access\.)?(tls|restriction|tokens)\.enabled: (?:\w
 const switchText = (_, name, value) =>
   `${name === 'tls' ? 'TLS' : `access ${name}`} ${value === 'true' ? 'on' : 'off'}`;
 
-/** Many changed settings are folded, unless `unfolded`. */
+/** Many changed settings and long texts are folded, unless `unfolded`. */
 export function activityDescription(entry, unfolded) {
   const parts = entry.description.split('; ');
   const settings = parts.map((part) => part.match(/^([\w.-]+): /)?.[1]);
-  if (!/^(Updated|Enabled|Disabled)/.test(entry.action) || !settings.every(Boolean)) return eventText(entry);
+  const long = entry.description.length > CHARACTERS_SHOWN;
+  if (!/^(Updated|Enabled|Disabled)/.test(entry.action) || !settings.every(Boolean)) {
+    const text = eventText(entry);
+    return text.length > CHARACTERS_SHOWN ? folded(startOf(text), text, unfolded) : text;
+  }
   const list = html`<ul>
     ${parts.map((part) => html`<li>${changeText(part)}</li>`)}
   </ul>`;
-  if (parts.length <= CHANGES_SHOWN) return list;
+  if (parts.length <= CHANGES_SHOWN && !long) return list;
+  // What opens or closes access is never hidden behind a number.
+  if (parts.length <= CHANGES_SHOWN || /^(access\.|enabled)/.test(settings[0])) {
+    return folded(startOf(parts.map(changeText).join('. ')), list, unfolded);
+  }
   const sections = [...new Set(settings.map((setting) => setting.split('.')[0]))];
-  return html`
-    <details ?open=${unfolded}>
-      <summary>Changed ${parts.length} settings in ${listing(sections)}</summary>
-      ${list}
-    </details>
-  `;
+  return folded(`Changed ${parts.length} settings in ${listing(sections)}`, list, unfolded);
 }
+
+/** @param {string} text */
+const startOf = (text) => (text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text);
+
+/**
+ * @param {string} summary
+ * @param {unknown} whole
+ * @param {boolean} open
+ */
+const folded = (summary, whole, open) => html`
+  <details class="entry" ?open=${open}>
+    <summary>${summary}</summary>
+    <div tabindex="0" role="group" aria-label="The whole entry">${whole}</div>
+  </details>
+`;
 
 /** `change` is as in `health.path: /health → /ready`. */
 const changeText = (change) =>
@@ -43,6 +62,10 @@ const changeText = (change) =>
     .replace(/^access\.restriction\.sources: ([+-].*)/, (_, sources) =>
       capitalised(sources.replace(/(?<=^| )[+-]/g, (sign) => (sign === '+' ? 'added source ' : 'removed source '))),
     )
+    .replace(/^access\.deny: ([+-].*)/, (_, sources) =>
+      capitalised(sources.replace(/(?<=^| )[+-]/g, (sign) => (sign === '+' ? 'blocked ' : 'unblocked '))),
+    )
+    .replace(/^reverts: /, 'Reverts ')
     .replace(/^(\S+): none → /, 'Set $1 to ')
     .replace(/^(\S+): (.+) → none$/, 'Cleared $1, which was $2')
     .replace(/^(\S+): (.+) → /, 'Changed $1 from $2 to ')

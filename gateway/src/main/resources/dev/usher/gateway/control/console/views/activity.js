@@ -6,6 +6,7 @@ import { html, nothing } from '../lit.js';
 import { query, urlWith } from '../page.js';
 import { activityDescription } from '../parts/activity-description.js';
 import { clusterPage } from '../parts/cluster-header.js';
+import { revertButton } from '../parts/revert.js';
 import { table } from '../ui/elements.js';
 import { filterSelect, PagedList, searchBox } from '../ui/list.js';
 
@@ -94,7 +95,7 @@ function entryTable(entries, cluster) {
   };
   // What a search has found must be visible.
   const description = (entry) =>
-    html`<div title=${entry.description}>${activityDescription(entry, Boolean(query().text))}</div>`;
+    html`<div title="Entry ${entry.id}">${activityDescription(entry, Boolean(query().text))}</div>`;
   return table(
     'Activity',
     entries,
@@ -106,6 +107,7 @@ function entryTable(entries, cluster) {
       ['User IP', (entry) => entry.user_ip, 'muted wide-only'],
       ['Object type', (entry) => entry.object_type, 'muted widest-only'],
       ['Object', filterLink('object'), cluster ? 'muted wide-only' : 'line'],
+      ['Revert', revertButton, 'menu'],
     ],
     'log',
   );

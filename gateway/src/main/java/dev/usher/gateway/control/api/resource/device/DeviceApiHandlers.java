@@ -37,6 +37,14 @@ public record DeviceApiHandlers(InventoryReader reader, StoreApiHandlerFactory s
         var create = change(
                 (store, request) -> store.devices().create(request.author(), request.bodyText(), request.dryRun()),
                 row -> toResponse(row).createdAt(DEVICES + "/" + row.name()));
+        var importAll = change(
+                (store, request) -> store.devices()
+                        .importAll(
+                                request.author(),
+                                request.bodyText(),
+                                request.user().hasPermission(DEVICE_UPDATE),
+                                request.dryRun()),
+                JsonResponse::ok);
         var update = change(
                 (store, request) -> store.devices()
                         .update(
@@ -54,6 +62,8 @@ public record DeviceApiHandlers(InventoryReader reader, StoreApiHandlerFactory s
                 get(DEVICES, mayRead, reader.readHandler(DeviceApiHandlers::list))
                         .withPages(ApiListFilter.SEARCH, ApiListFilter.CLUSTER, DIRECTOR),
                 post(DEVICES, OperationAccessRule.of(DEVICE_CREATE), create).withDryRun(),
+                post("/import-devices", OperationAccessRule.of(DEVICE_CREATE), importAll)
+                        .withDryRun(),
                 get(DEVICE, mayRead, reader.readHandler(DeviceApiHandlers::show)),
                 patch(DEVICE, OperationAccessRule.of(DEVICE_UPDATE), update)
                         .withIfMatch()

@@ -8,6 +8,7 @@ import static dev.usher.gateway.core.model.Permission.DIRECTOR_READ;
 import dev.usher.gateway.control.api.StoreApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder;
 import dev.usher.gateway.control.api.json.RecordEncoder.NullIfEmpty;
+import dev.usher.gateway.control.api.json.RecordEncoder.OmittedIfNull;
 import dev.usher.gateway.control.api.operation.ApiOperation;
 import dev.usher.gateway.control.api.operation.ApiRequest;
 import dev.usher.gateway.control.api.operation.ApiResponse;
@@ -16,8 +17,10 @@ import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.api.resource.StoreApiHandlerFactory;
 import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.change.RecordedChange;
 import dev.usher.gateway.control.store.ActivityLogEntry;
 import dev.usher.gateway.core.model.Permission;
+import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -27,6 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// API handler that lists and exports the activity log, newest entry first. Users see only the changes of
 /// object types that they may read. *Thread-safe.*
@@ -56,7 +60,9 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
             String object,
             String action,
             String description,
-            long createdEpochMillis) {}
+            long createdEpochMillis,
+            @OmittedIfNull @Nullable List<JsonObject> changes,
+            boolean revertible) {}
 
     public List<ApiOperation> operations() {
         var mayRead = OperationAccessRule.of(CLUSTER_READ, DIRECTOR_READ, DEVICE_READ);
@@ -72,14 +78,14 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
     private static CompletionStage<ApiResponse> list(StoreApiDependencies storeDependencies, ApiRequest request) {
         var pagination = CursorPagination.of(request, LIMIT_MAX);
         var query = query(request, beforeId(pagination.afterKey()), pagination.limit());
-        return storeDependencies.store().read(transaction -> page(transaction.activity(query)));
+        return storeDependencies.store().read(transaction -> page(transaction.wholeActivity(query)));
     }
 
     private CompletionStage<ApiResponse> export(StoreApiDependencies storeDependencies, ApiRequest request) {
         var format = request.isChosen(FORMAT, "csv", "jsonl") ? ActivityExportFormat.CSV : ActivityExportFormat.JSONL;
         var stream = new ActivityExportStream(storeHandlers.vertx().getOrCreateContext(), format, beforeId -> {
             var query = query(request, beforeId, LIMIT_MAX);
-            return storeDependencies.store().read(transaction -> chunk(transaction.activity(query), format));
+            return storeDependencies.store().read(transaction -> chunk(transaction.wholeActivity(query), format));
         });
         return stream.open();
     }
@@ -148,6 +154,7 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
 
     private static Activity toResponse(ActivityLogEntry.SavedEntry saved) {
         var entry = saved.entry();
+        var change = RecordedChange.decode(saved.changes());
         return new Activity(
                 saved.id(),
                 entry.user(),
@@ -156,6 +163,8 @@ public record ActivityLogApiHandlers(StoreApiHandlerFactory storeHandlers) {
                 entry.object(),
                 entry.action(),
                 entry.description(),
-                saved.createdEpochMillis());
+                saved.createdEpochMillis(),
+                change == null ? null : change.shownFields(),
+                change != null && change.updated() != null);
     }
 }

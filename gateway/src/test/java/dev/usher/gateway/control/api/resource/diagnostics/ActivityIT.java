@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.api.StoredTestEstate;
 import dev.usher.gateway.control.api.server.TestAdminServer;
+import dev.usher.gateway.control.store.ActivityLogEntry;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -60,7 +62,48 @@ class ActivityIT {
                         .put("object", "fw-1")
                         .put("action", "UpdatedDevice")
                         .put("description", "type: firewall → Router")
+                        .put(
+                                "changes",
+                                JsonArray.of(JsonObject.of("field", "type", "old", "firewall", "new", "Router")))
+                        .put("revertible", true)
                         .put("created_at", entry.getString("created_at")));
+    }
+
+    @Test
+    void aRevertNeedsThePermissionToUpdateItsObject() throws Exception {
+        var entries = items("/activity", "all");
+        var ofCluster = "/activity/" + entries.get(0).getLong("id") + "/revert?dry_run=true";
+        var ofDevice = "/activity/" + entries.get(1).getLong("id") + "/revert";
+
+        assertThat(server.call("POST", ofCluster, "without-CLUSTER_UPDATE", null)
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(server.call("POST", ofDevice, "without-DEVICE_UPDATE", null).statusCode())
+                .isEqualTo(403);
+        assertThat(server.call("POST", ofDevice, "only-DEVICE_UPDATE", null).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void longEntriesMakePagesShortAndAreFoundAndExportedWhole() throws Exception {
+        var text = "x".repeat(600_000) + " the-end";
+        estate.storeDependencies()
+                .store()
+                .change(transaction -> {
+                    for (int i = 0; i < 3; i++) {
+                        transaction.logActivity(
+                                new ActivityLogEntry("a@example.com", "", "Cluster", "made", "UpdatedCluster", text));
+                    }
+                    transaction.markClustersChanged();
+                    return true;
+                })
+                .join();
+
+        assertThat(items("/activity?text=the-end", "all")).hasSize(2);
+        assertThat(server.call("GET", "/activity/export", "all", null).body().lines())
+                .hasSize(11)
+                .filteredOn(line -> line.contains(text))
+                .hasSize(3);
     }
 
     @Test

@@ -1,0 +1,109 @@
+package dev.usher.gateway.app.cli;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.AdminApiException;
+import dev.usher.gateway.control.cluster.DeviceImport;
+import dev.usher.gateway.control.cluster.DeviceListReader;
+import dev.usher.gateway.control.cluster.DeviceListReader.DeviceLine;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `usher import devices -f FILE`: checks all rows of a table by dry runs, and then creates or updates their Devices.
+@Command(
+        name = "devices",
+        description = "Creates or updates the Devices of a table, after checking all rows. It can be repeated.")
+final class ImportDevicesCommand extends ApiCommand {
+
+    private static final String PATH = "/import-devices";
+    private static final int MISTAKES_SHOWN_MAX = 50;
+    private static final Pattern ITEM = Pattern.compile("/devices/(\\d{1,9})");
+
+    @Option(
+            names = {"-f", "--file"},
+            required = true,
+            paramLabel = "FILE",
+            description =
+                    "CSV with the columns name, type, address and cluster; - for standard input. An empty cell changes nothing.")
+    private Path file = Path.of("-");
+
+    @Override
+    public Integer call() throws IOException {
+        var table = DeviceListReader.read(ImportCommand.text(this, file));
+        if (!table.ignoredColumns().isEmpty()) {
+            note("Ignored columns: " + KnownNames.list(List.copyOf(table.ignoredColumns())));
+        }
+        var batches = table.devices().stream()
+                .gather(Gatherers.windowFixed(DeviceImport.DEVICES_MAX))
+                .toList();
+        var mistakes = new TreeMap<>(table.mistakes());
+        for (var batch : batches) {
+            check(batch, mistakes);
+        }
+        mistakes.entrySet().stream()
+                .limit(MISTAKES_SHOWN_MAX)
+                .forEach(each -> note("line " + each.getKey() + ": " + each.getValue()));
+        if (!mistakes.isEmpty()) {
+            throw wrongUsage(
+                    "--file: mistakes in " + mistakes.size() + " of its lines (expected: none; nothing was imported)");
+        }
+        if (batches.isEmpty()) {
+            throw wrongUsage("--file: " + file + " (expected: at least one Device)");
+        }
+        return print(
+                store(batches),
+                total -> total.stream()
+                        .map(count -> count.getValue() + " " + count.getKey())
+                        .collect(Collectors.joining(", ", "", "\n")));
+    }
+
+    private void check(List<DeviceLine> batch, Map<Integer, String> mistakes) throws IOException {
+        try {
+            var answer = apiClient().post(PATH + "?dry_run=true", request(batch));
+            AdminApiClient.objects(answer, "warnings").stream()
+                    .map(warning -> "warning: " + warning.getString("detail"))
+                    .distinct()
+                    .forEach(this::note);
+            if (LockoutPrinter.needsAttention(answer)) {
+                LockoutPrinter.format(answer).lines().forEach(err()::println);
+            }
+        } catch (AdminApiException refusal) {
+            for (var reason : refusal.reasons()) {
+                var item = ITEM.matcher(reason.pointer());
+                if (!item.lookingAt()) {
+                    throw refusal;
+                }
+                int line = batch.get(Integer.parseInt(item.group(1))).line();
+                mistakes.merge(line, reason.problem(), (one, other) -> one + "; " + other);
+            }
+        }
+    }
+
+    private JsonObject store(List<List<DeviceLine>> batches) throws IOException {
+        var total = JsonObject.of("imported", 0, "updated", 0, "unchanged", 0);
+        for (var batch : batches) {
+            try {
+                var counts = apiClient().post(PATH, request(batch));
+                total.getMap().replaceAll((key, sum) -> (Integer) sum + counts.getInteger(key));
+            } catch (IOException problem) {
+                throw new IOException(
+                        problem.getMessage() + "\nStopped at line "
+                                + batch.getFirst().line() + "; import the file again to go on.",
+                        problem);
+            }
+        }
+        return total;
+    }
+
+    private static JsonObject request(List<DeviceLine> batch) {
+        return JsonObject.of("devices", batch.stream().map(DeviceLine::device).toList());
+    }
+}

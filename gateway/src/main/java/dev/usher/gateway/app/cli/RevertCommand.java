@@ -1,0 +1,58 @@
+package dev.usher.gateway.app.cli;
+
+import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
+
+import dev.usher.gateway.app.client.AdminApiClient;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `usher revert ENTRY`: shows what taking an update back would change, asks, and takes it back.
+@Command(name = "revert", description = "Takes back an update of a cluster, a token or a Device.")
+final class RevertCommand extends ApiCommand {
+
+    @Parameters(paramLabel = "ENTRY", description = "Its ID in usher get activity.")
+    private long entry;
+
+    @Option(names = "--dry-run", description = "Only shows the difference, and whom it would lock out.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask, and does not wait for the preview.")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws IOException {
+        var path = "/activity/" + entry + "/revert";
+        if (dryRun) {
+            return print(apiClient().post(path + "?dry_run=true"), RevertCommand::describe);
+        }
+        if (!confirmed) {
+            describe(apiClient().post(path + "?dry_run=true")).lines().forEach(err()::println);
+            var question = "Revert entry " + entry + " at " + apiClient().url() + "? [y/N] ";
+            if (!context().terminal().ask(question).matches("(?i)y|yes")) {
+                throw new IOException("Nothing was reverted (expected: the answer y, or --yes).");
+            }
+        }
+        return print(
+                apiClient().post(path),
+                revert -> (confirmed ? describe(revert) : "") + "entry " + entry + " reverted\n");
+    }
+
+    private static String describe(JsonObject revert) {
+        var lines = new ArrayList<String>();
+        lines.add(revert.getString("object_type").toLowerCase(Locale.ROOT) + " " + revert.getString("object"));
+        Stream.of(revert.getString("description").split("; (?=\\S+: )")).forEach(part -> lines.add("~ " + part));
+        AdminApiClient.objects(revert, "warnings")
+                .forEach(warning -> lines.add("warning: " + warning.getString("detail")));
+        return lines.stream().map(line -> escapeLine(line) + "\n").collect(Collectors.joining())
+                + LockoutPrinter.format(revert);
+    }
+}

@@ -1,0 +1,47 @@
+// The button and the dialog that take back the update of an activity entry.
+import { can, send } from '../api.js';
+import { html, nothing } from '../lit.js';
+import { button, notice } from '../ui/elements.js';
+import { openDialog, perform, toast } from '../ui/overlays.js';
+import { activityDescription } from './activity-description.js';
+import { lockoutNotice } from './lockout.js';
+import { warningsOf } from './object-dialog.js';
+
+/** @typedef {{id: number, object_type: string, object: string, action: string, revertible?: boolean}} Entry */
+
+/** @param {Entry} entry */
+export const revertButton = (entry) =>
+  entry.revertible && can(`${entry.object_type.toUpperCase()}_UPDATE`)
+    ? button('Revert…', () => perform(() => askToRevert(entry)), 'quiet')
+    : nothing;
+
+/** @param {Entry} entry */
+async function askToRevert({ id, object, action }) {
+  const path = `/activity/${id}/revert`;
+  const planned = await send('POST', path, { query: { dry_run: true } }).catch((error) => {
+    if (!error.errors?.length) throw error;
+    showRefusal(error.errors);
+  });
+  if (!planned) return;
+  openDialog({
+    title: `Revert this change of ${object}?`,
+    body: () => html`
+      <p class="muted">The revert is a change of its own, with this entry:</p>
+      ${activityDescription({ action, description: planned.description }, true)}
+      ${warningsOf(planned).map((warning) => notice('warn', warning))} ${lockoutNotice(planned.lockout)}
+    `,
+    confirm: 'Revert',
+    danger: planned.lockout?.count > 0,
+    async run() {
+      await send('POST', path);
+      toast(`The change of ${object} is reverted`);
+    },
+  });
+}
+
+/** @param {{detail: string}[]} reasons */
+const showRefusal = (reasons) =>
+  openDialog({
+    title: 'This change cannot be reverted',
+    body: () => reasons.map(({ detail }) => html`<p>${detail}</p>`),
+  });
