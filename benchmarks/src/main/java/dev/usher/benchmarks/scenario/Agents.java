@@ -90,8 +90,12 @@ final class Agents implements Contest.Entrant {
 
     /// Ends a window at a fixed rate early.
     Sample stop() throws IOException, InterruptedException {
-        generator.signal("USR1");
+        endWindow();
         return await();
+    }
+
+    void endWindow() throws IOException, InterruptedException {
+        generator.signal("USR1");
     }
 
     @Override

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
@@ -21,7 +23,7 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// A self-signed P-256 certificate for localhost and its private key, as PEM. *Immutable.*
+/// A self-signed certificate for localhost and its private key, as PEM. *Immutable.*
 record Certificate(String certificate, String privateKey) {
 
     static final String CERTIFICATE_FILE = "tls.crt";
@@ -32,9 +34,18 @@ record Certificate(String certificate, String privateKey) {
     private static final int VALID_DAYS = 2;
 
     static Certificate localhost() throws IOException {
+        return localhost("EC", new ECGenParameterSpec("secp256r1"), "SHA256withECDSA");
+    }
+
+    static Certificate localhostWithRsa() throws IOException {
+        return localhost("RSA", new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4), "SHA256withRSA");
+    }
+
+    private static Certificate localhost(String algorithm, AlgorithmParameterSpec key, String signature)
+            throws IOException {
         try {
-            var generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            var generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(key);
             var pair = generator.generateKeyPair();
             var name = new X500Name("CN=localhost");
             var now = Instant.now();
@@ -49,10 +60,10 @@ record Certificate(String certificate, String privateKey) {
                             name,
                             pair.getPublic())
                     .addExtension(Extension.subjectAlternativeName, false, names)
-                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate()));
+                    .build(new JcaContentSignerBuilder(signature).build(pair.getPrivate()));
             return new Certificate(pem(holder), pem(new JcaPKCS8Generator(pair.getPrivate(), null)));
         } catch (GeneralSecurityException | OperatorCreationException impossible) {
-            throw new IllegalStateException("certificate: P-256 (expected: known to the JDK)", impossible);
+            throw new IllegalStateException("certificate: " + algorithm + " (expected: known to the JDK)", impossible);
         }
     }
 

@@ -51,7 +51,7 @@ public final class Telemetry {
     }
 
     static boolean run(TelemetryOptions options) throws IOException, InterruptedException {
-        var sections = select(options.only());
+        var sections = select(options);
         var machine = Machine.detect(options.home(), DirectorProcess.machineCores(), "haproxy", "nginx", "traefik");
         var complete = true;
         try (var directory = TemporaryDirectory.create("telemetry")) {
@@ -94,12 +94,9 @@ public final class Telemetry {
         return complete;
     }
 
-    private static List<Section> select(List<String> only) {
-        var names = SECTIONS.stream().map(Section::name).toList();
-        if (!names.containsAll(only)) {
-            throw new IllegalArgumentException(
-                    "--only: " + String.join(",", only) + " (expected: some of " + String.join(",", names) + ")");
-        }
+    private static List<Section> select(TelemetryOptions options) {
+        options.requireOnlyAmong(SECTIONS.stream().map(Section::name).toList());
+        var only = options.only();
         return SECTIONS.stream()
                 .filter(section ->
                         only.isEmpty() ? !section.name().startsWith("tuning") : only.contains(section.name()))

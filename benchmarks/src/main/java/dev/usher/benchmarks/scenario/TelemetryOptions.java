@@ -32,6 +32,13 @@ record TelemetryOptions(Path home, Path out, boolean quick, int rounds, List<Str
         return new TelemetryOptions(home.toAbsolutePath(), out.toAbsolutePath(), quick, rounds, only);
     }
 
+    void requireOnlyAmong(List<String> sections) {
+        if (!sections.containsAll(only)) {
+            throw new IllegalArgumentException(
+                    "--only: " + String.join(",", only) + " (expected: some of " + String.join(",", sections) + ")");
+        }
+    }
+
     int roundsOr(int usual) {
         if (rounds > 0) {
             return rounds;

@@ -143,6 +143,10 @@ final class Testbed implements AutoCloseable {
         }
     }
 
+    void awaitServing(Candidate proxy) throws InterruptedException {
+        correctness.await(proxy, RIVAL_START_TIMEOUT);
+    }
+
     Candidate floor(Workload workload, int core) throws IOException {
         var ports = HeldPorts.reserve(2);
         var command = Stream.of(

@@ -42,6 +42,17 @@ class ScenariosIT {
     }
 
     @Test
+    void stormServesEveryAgentOnEveryWay() throws IOException, InterruptedException {
+        Storm.run(PROJECT_DIRECTORY, new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of("rsa", "rates")));
+
+        assertThat(Files.readAllLines(out.resolve("rsa.md")))
+                .filteredOn(line -> line.contains("| usher |"))
+                .hasSize(3)
+                .allMatch(line -> line.endsWith("| 0 |"));
+        assertThat(Files.readString(out.resolve("rates.md"))).contains("| the same on a busy core |");
+    }
+
+    @Test
     void devicesMeasuresSpeedAndLossOfEveryProxy() throws IOException, InterruptedException {
         Devices.run(options(SHORTEST));
 
