@@ -110,6 +110,8 @@ metrics:
   usher_tls_certificate_not_before_seconds: The time from which a certificate is valid, in seconds since the epoch.
   usher_tls_certificate_refused: 1 for a certificate that does not replace a valid one because of its dates, and 0 for a file in use.
   usher_tls_handshakes_total: The number of TLS handshakes with clients that have ended, by their result.
+  usher_tls_handshakes_wait_seconds_total: The time that new TLS connections have waited for their turn, added up.
+  usher_tls_handshakes_waiting: The number of new TLS connections that wait for their turn.
   usher_token_last_used_seconds: The time at which a valid token was last used, in seconds since the epoch, or 0 if it never was. At most 50 tokens of a cluster have a series.
   usher_token_not_after_seconds: The time at which a valid token expires, in seconds since the epoch. The 50 tokens of a cluster that expire first have a series.
   usher_tokens: The number of a cluster's tokens that are not revoked, by whether they have expired, expire within 7 days, or are valid for longer.

@@ -1,6 +1,9 @@
 package dev.usher.gateway.app;
 
+import static dev.usher.gateway.data.loop.HandshakeQueue.FIRST_REQUEST_TIME;
+
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.reload.DataPlaneListeners;
 import dev.usher.gateway.app.takeover.LostMessages;
@@ -24,9 +27,6 @@ final class GracefulShutdown {
     private static final System.Logger LOG = System.getLogger(GracefulShutdown.class.getName());
     private static final Duration DISCONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// A connection that was just accepted looks idle, and is not closed within this time.
-    private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
-
     private static final Duration FIRST_REPORT_TIME = Duration.ofSeconds(1);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final int RECONNECTS_AT_ONCE = 16;
@@ -37,6 +37,7 @@ final class GracefulShutdown {
     private final DataPlane dataPlane;
     private final DataPlaneListeners listeners;
     private final ServerSockets sockets;
+    private final Ticker ticker;
     private final Timers timers;
     private final GatewayMeters meters;
     private volatile LostMessages lostBefore = new LostMessages(Map.of());
@@ -49,6 +50,7 @@ final class GracefulShutdown {
         this.dataPlane = dataPlane;
         this.listeners = listeners;
         this.sockets = context.startupSockets().sockets();
+        this.ticker = context.ticker();
         this.timers = context.timers();
         this.meters = meters;
     }
@@ -118,8 +120,9 @@ final class GracefulShutdown {
             awaitFirstRequests();
         }
         dataPlane.announceCut(settings.drainTimeout());
+        var left = settings.drainTimeout().minus(awaitHandshakes());
         dataPlane.closeIdleDownstream();
-        boolean finished = awaitInFlight();
+        boolean finished = awaitInFlight(left);
         dataPlane.cutOpeningConnections().join();
         int cut = finished ? 0 : dataPlane.cutAll().join();
         dataPlane.closeIdleDownstream();
@@ -135,9 +138,19 @@ final class GracefulShutdown {
                 disconnected ? "" : ", some connections still open");
     }
 
+    /// Serves the queues of handshakes, and returns how long that took. Half of the drain is kept for what follows.
+    private Duration awaitHandshakes() {
+        var limit = settings.drainTimeout().dividedBy(2);
+        long startNanos = ticker.nanos();
+        if (!becomesZero(dataPlane::connectionsDelayedByHandshakes, limit)) {
+            dataPlane.cutOpeningConnections().join();
+        }
+        return Duration.ofNanos(Math.min(ticker.nanos() - startNanos, limit.toNanos()));
+    }
+
     /// Says for what it waits, if that takes more than a moment.
-    private boolean awaitInFlight() {
-        var left = settings.drainTimeout();
+    private boolean awaitInFlight(Duration limit) {
+        var left = limit;
         var period = FIRST_REPORT_TIME;
         while (!becomesZero(dataPlane::inFlight, left.compareTo(period) < 0 ? left : period)) {
             left = left.minus(period);

@@ -100,6 +100,7 @@ public final class TestGateway implements AutoCloseable {
     private final EventLoopGroup eventLoops;
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+    private final DataPlaneDependencies shared;
     private final DataPlane dataPlane;
     private final BoundListener listener;
 
@@ -111,23 +112,24 @@ public final class TestGateway implements AutoCloseable {
         this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
         this.healthMonitor = new HealthMonitor(
                 directorStates, this::onDirectorChanged, ticker, Timers.on(scheduler), this::onDown, null);
+        this.shared = new DataPlaneDependencies(
+                snapshots,
+                directorStates,
+                meters,
+                accessLog,
+                ticker,
+                endpointObserver(),
+                options.clientCertificate,
+                new DataPlaneOptions(
+                        options.loadShedding,
+                        _ -> options.heapFull.get(),
+                        options.explainHistory,
+                        options.tracer,
+                        new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")),
+                        options.checksHold,
+                        () -> Duration.ofSeconds(30)));
         this.dataPlane = new DataPlane(
-                new DataPlaneDependencies(
-                        snapshots,
-                        directorStates,
-                        meters,
-                        accessLog,
-                        ticker,
-                        endpointObserver(),
-                        options.clientCertificate,
-                        new DataPlaneOptions(
-                                options.loadShedding,
-                                _ -> options.heapFull.get(),
-                                options.explainHistory,
-                                options.tracer,
-                                new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")),
-                                options.checksHold,
-                                () -> Duration.ofSeconds(30))),
+                shared,
                 new NettyResources(
                         acceptors,
                         eventLoops,
@@ -201,6 +203,10 @@ public final class TestGateway implements AutoCloseable {
 
     public BoundListener listener() {
         return listener;
+    }
+
+    public DataPlaneDependencies dependencies() {
+        return shared;
     }
 
     public int port() {

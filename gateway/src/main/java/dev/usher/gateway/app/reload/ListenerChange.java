@@ -253,15 +253,13 @@ public final class ListenerChange {
         return running;
     }
 
-    /// A connection that is already accepted may still need the certificates. The delay is more than it can spend on
-    /// all steps up to the end of its handshake: PROXY header, first byte and the handshake itself.
+    /// A connection that is already accepted may still need the certificates.
     private void closeCertificatesLater(BoundListener listener) {
         var certificates = listener.certificates();
         if (certificates != null) {
             var timeouts = listener.settings().timeouts();
             dependencies.certificateReloader.remove(certificates);
-            dependencies.timers.after(
-                    timeouts.header().plus(timeouts.handshake().multipliedBy(3)).plusSeconds(1), certificates::close);
+            dependencies.timers.after(timeouts.untilEndOfHandshake().plusSeconds(1), certificates::close);
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -30,6 +31,8 @@ public final class ListenerMeters {
     public final LongAdder closed = new LongAdder();
     public final LongAdder handshakesSucceeded = new LongAdder();
     public final LongAdder handshakesFailed = new LongAdder();
+    public final LongAdder handshakesWaiting = new LongAdder();
+    public final DoubleAdder handshakeWaitSeconds = new DoubleAdder();
 
     private final ExchangeMeters unrouted = new ExchangeMeters();
 

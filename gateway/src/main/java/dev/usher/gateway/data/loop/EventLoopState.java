@@ -56,6 +56,7 @@ public final class EventLoopState {
     public final EndpointDrains drains;
     public final HttpRelay http;
     public final OpeningConnections opening = new OpeningConnections();
+    public final HandshakeQueue handshakes;
     public final SplitQueue splits;
     public final SplitQueue splitsOfCopies;
     public final TokenAuthenticationStage tokenStage = new TokenAuthenticationStage();
@@ -98,6 +99,7 @@ public final class EventLoopState {
         this.memory = condition.memory;
         this.tokenTraffic = new EventLoopTokenTraffic(condition.tokenBytes);
         this.eventLoop = eventLoop;
+        this.handshakes = new HandshakeQueue(ticker, Timers.on(eventLoop));
         this.served = new DecisionHistory(shared.options().explainHistory());
         this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());
         var random = RandomGenerator.of("Xoroshiro128PlusPlus");
@@ -157,6 +159,12 @@ public final class EventLoopState {
     /// The exchanges, TCP connections and UDP sessions that a shutdown waits for.
     public int inFlight() {
         return http.clients.liveExchanges().size() + exchangesAwaitingJwtCheck + sumOverDevices(RelayGroup::inFlight);
+    }
+
+    /// The HTTP connections that have not sent a request yet, and the TCP connections that are not authorised yet. One
+    /// whose ClientHello waits counts twice.
+    public int connectionsAwaitingFirstRequest() {
+        return handshakes.size() + opening.size() + http.clients.connectionsAwaitingFirstRequest();
     }
 
     public int restingConnections() {
@@ -278,6 +286,7 @@ public final class EventLoopState {
             unreadMessages.recallUnlessHealthy();
         }
         clusters.runPeriodicTasks(nowNanos);
+        handshakes.runPeriodicTasks(nowNanos);
         lag.onRun(nowNanos, nowNanos + PERIOD.toNanos());
         periodicRuns++;
         if (periodicRuns % RUNS_PER_REVIEW == 0) {

@@ -178,15 +178,14 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         return file == null || verifier == null ? Map.of() : Map.of(file, verifier.validity());
     }
 
-    /// Creates the first handler in the pipeline of a new connection. Add it before the channel is active
-    /// or immediately after.
+    /// Creates the handler that gets the first bytes of a new connection.
     ///
     /// It looks at the first byte and replaces itself by a TLS handler, or calls `onPlainHttp` when the
     /// client speaks plain HTTP. What `onPlainHttp` writes to its context is sent unencrypted; all further
     /// input is dropped, and it must see to it that the connection is closed. Until that first byte a
     /// connection costs no TLS state. The handshake ends with an `SslHandshakeCompletionEvent`.
     ///
-    /// @param handshakeTimeout limit for the first byte to arrive, and then for the handshake
+    /// @param handshakeTimeout limit for the handshake, from its first byte
     public ChannelHandler tlsDetectingHandler(Duration handshakeTimeout, Consumer<ChannelHandlerContext> onPlainHttp) {
         return new PlainHttpDetector(this, handshakeTimeout.toMillis(), onPlainHttp);
     }

@@ -125,6 +125,8 @@ final class PrometheusMetricsCollector {
         var rejections =
                 counter("usher_refused", "Connections and requests that were rejected or aborted, by cause code.");
         var handshakes = counter("usher_tls_handshakes", "Finished TLS handshakes with clients, by result.");
+        var waiting = gauge("usher_tls_handshakes_waiting", "New TLS connections that wait for their turn.");
+        var waited = counter("usher_tls_handshakes_wait_seconds", "Time that new TLS connections have waited.");
         meters.listeners.forEach((name, listener) -> {
             var labels = Labels.of("listener", name.value());
             // Read first: connections that open and close in between must not make the difference negative.
@@ -137,6 +139,8 @@ final class PrometheusMetricsCollector {
             }
             handshakes.add(listener.handshakesSucceeded.sum(), labels.add("result", "ok"));
             handshakes.add(listener.handshakesFailed.sum(), labels.add("result", "failed"));
+            waiting.add(Math.max(0, listener.handshakesWaiting.sum()), labels);
+            waited.add(listener.handshakeWaitSeconds.sum(), labels);
         });
     }
 

@@ -16,6 +16,7 @@ import io.netty.handler.ssl.SniCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Limits and counts the TLS handshake of a client's connection, and closes the connection if it fails.
 ///
@@ -26,19 +27,25 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
 
     private final AdmittedConnection connection;
     private final EventLoopState state;
-    private final BiConsumer<RejectionCause, String> onFailure;
+    private final BiConsumer<RejectionCause, @Nullable String> onFailure;
     private final UnencryptedAlertReader alerts = new UnencryptedAlertReader();
+    private boolean refused;
 
     /// @param onFailure gets the cause and an explanation
-    ClientHandshake(AdmittedConnection connection, EventLoopState state, BiConsumer<RejectionCause, String> onFailure) {
+    ClientHandshake(
+            AdmittedConnection connection,
+            EventLoopState state,
+            BiConsumer<RejectionCause, @Nullable String> onFailure) {
         this.connection = connection;
         this.state = state;
         this.onFailure = onFailure;
     }
 
-    /// The handlers to add to the connection, of which only `tls` stays after the handshake.
+    /// The handlers to add to the connection, which add `tls` in its turn. Only that stays after the handshake.
     ChannelHandler[] around(ChannelHandler tls) {
-        return new ChannelHandler[] {new Limits(), alerts, tls, this};
+        return new ChannelHandler[] {
+            new Limits(), alerts, new ClientHelloWait(connection, state.handshakes, tls, this::refuse), this
+        };
     }
 
     @Override
@@ -81,11 +88,20 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         ctx.close();
     }
 
+    private void refuse(ChannelHandlerContext ctx, RejectionCause cause, @Nullable String detail) {
+        refused = true;
+        // It would report the close again, as a failed handshake. If it is gone, the connection has its result.
+        if (ctx.pipeline().context(this) != null) {
+            ctx.pipeline().remove(this);
+            onFailure.accept(cause, detail);
+            ctx.channel().close();
+        }
+    }
+
     private final class Limits extends ChannelInboundHandlerAdapter {
 
         private final UnfinishedInputBudget.Share share = state.http.loop.unfinishedInput.new Share();
         private int receivedBytes;
-        private boolean refused;
 
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -105,16 +121,6 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             ctx.fireChannelRead(bytes);
             if (!ctx.isRemoved() && !share.tryResize(receivedBytes)) {
                 refuse(ctx, RejectionCause.OVERLOADED, UnfinishedInputBudget.EXHAUSTED);
-            }
-        }
-
-        private void refuse(ChannelHandlerContext ctx, RejectionCause cause, String detail) {
-            refused = true;
-            // It would report the close again, as a failed handshake. If it is gone, the connection has its result.
-            if (ctx.pipeline().context(ClientHandshake.this) != null) {
-                ctx.pipeline().remove(ClientHandshake.this);
-                onFailure.accept(cause, detail);
-                ctx.channel().close();
             }
         }
 

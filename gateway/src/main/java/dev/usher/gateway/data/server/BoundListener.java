@@ -1,7 +1,11 @@
 package dev.usher.gateway.data.server;
 
+import static dev.usher.gateway.data.loop.HandshakeQueue.FIRST_REQUEST_TIME;
+
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.net.ReloadableCertificates;
@@ -13,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// A listener whose socket is bound. Its methods block, and are not for an event loop. *Confined to one thread at a
 /// time.*
 public final class BoundListener {
-    /// A connection that was just accepted looks idle, and is not closed within this time.
-    private static final Duration FIRST_REQUEST_TIME = Duration.ofSeconds(1);
 
     private final ListenerContext context;
     private final EventLoops loops;
@@ -101,9 +103,21 @@ public final class BoundListener {
         var limit = drainTimeout.plus(FIRST_REQUEST_TIME);
         context.close(limit);
         for (var state : loops.states()) {
-            var timers = Timers.on(state.eventLoop);
-            timers.after(FIRST_REQUEST_TIME, () -> state.closeHttpConnections(context));
-            timers.after(limit, () -> state.cutHttpExchanges(context));
+            closeAfterFirstRequests(state);
+            Timers.on(state.eventLoop).after(limit, () -> {
+                state.handshakes.cut(context::equals, RejectionCause.LISTENER_CHANGED);
+                state.cutHttpExchanges(context);
+            });
         }
+    }
+
+    private void closeAfterFirstRequests(EventLoopState state) {
+        Timers.on(state.eventLoop).after(FIRST_REQUEST_TIME, () -> {
+            if (state.handshakes.hasRecent(context::equals) && state.connectionsAwaitingFirstRequest() > 0) {
+                closeAfterFirstRequests(state);
+            } else {
+                state.closeHttpConnections(context);
+            }
+        });
     }
 }

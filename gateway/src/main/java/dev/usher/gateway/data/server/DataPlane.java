@@ -166,7 +166,7 @@ public final class DataPlane {
     private ListenerSocket bindSocket(ListenerContext listener) throws IOException {
         return listener.settings().protocol() instanceof UdpListenerSettings
                 ? UdpListenerSocket.bind(listener, new UdpListenerSocket.Resources(netty, loops.states(), openFiles))
-                : TcpListenerSocket.bind(listener, netty, http, tcp);
+                : TcpListenerSocket.bind(listener, netty, loops, http, tcp);
     }
 
     /// The listeners that listen now, sorted by name.
@@ -306,13 +306,22 @@ public final class DataPlane {
 
     /// Number of HTTP connections that have not sent a request yet, and of TCP connections that are not authorised yet.
     public CompletableFuture<Integer> connectionsAwaitingFirstRequest() {
+        return loops.collect(EventLoopState::connectionsAwaitingFirstRequest, Integer::sum);
+    }
+
+    /// The same, of the event loops at which the queue of handshakes may be the reason.
+    public CompletableFuture<Integer> connectionsDelayedByHandshakes() {
         return loops.collect(
-                state -> state.opening.size() + state.http.clients.connectionsAwaitingFirstRequest(), Integer::sum);
+                state -> state.handshakes.hasRecent(_ -> true) ? state.connectionsAwaitingFirstRequest() : 0,
+                Integer::sum);
     }
 
     /// Cuts the connections that no relay has yet, and returns how many.
     public CompletableFuture<Integer> cutOpeningConnections() {
-        return loops.collect(state -> state.opening.cutAll(RejectionCause.SHUTTING_DOWN), Integer::sum);
+        return loops.collect(
+                state -> state.handshakes.cut(_ -> true, RejectionCause.SHUTTING_DOWN)
+                        + state.opening.cutAll(RejectionCause.SHUTTING_DOWN),
+                Integer::sum);
     }
 
     /// Cuts all exchanges in flight.

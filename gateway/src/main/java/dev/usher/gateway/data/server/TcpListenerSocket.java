@@ -1,12 +1,18 @@
 package dev.usher.gateway.data.server;
 
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.loop.EventLoops;
+import dev.usher.gateway.data.loop.HandshakeQueue;
 import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.NettyResources;
+import dev.usher.gateway.data.pipeline.ConnectionAdmission;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
 import dev.usher.gateway.data.pipeline.TcpPipeline;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -16,14 +22,18 @@ import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// One listener's use of a listening TCP socket, which passes from one listener to another without being closed.
 /// *Thread-safe.*
 final class TcpListenerSocket implements ListenerSocket {
     private static final int BACKLOG = 4096;
     private static final AttributeKey<Runnable> START = AttributeKey.valueOf("usher.start");
+    private static final ConnectionStarter STARTER = new ConnectionStarter();
 
     private final ListenerContext listener;
     private final Acceptor acceptor;
@@ -41,11 +51,13 @@ final class TcpListenerSocket implements ListenerSocket {
         acceptor.users.incrementAndGet();
     }
 
-    static TcpListenerSocket bind(ListenerContext listener, NettyResources netty, HttpPipeline http, TcpPipeline tcp)
+    static TcpListenerSocket bind(
+            ListenerContext listener, NettyResources netty, EventLoops loops, HttpPipeline http, TcpPipeline tcp)
             throws IOException {
         var address = listener.settings().address();
         boolean inherited = netty.serverSockets().hasInheritedTcp(address);
-        var acceptor = new Acceptor(listener, http, tcp);
+        var acceptor =
+                new Acceptor(listener, () -> loops.stateOf(netty.eventLoops().next()), http, tcp);
         ChannelFactory<ServerChannel> channelFactory =
                 () -> netty.serverSockets().openTcp(address, netty.serverChannelFactory());
         var bound = new ServerBootstrap()
@@ -54,11 +66,8 @@ final class TcpListenerSocket implements ListenerSocket {
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .handler(acceptor)
-                .childHandler(new ConnectionStarter())
+                .childHandler(STARTER)
                 .bind(address.host(), address.port())
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -101,11 +110,13 @@ final class TcpListenerSocket implements ListenerSocket {
     /// Hands each new connection to the listener that has the socket now.
     private static final class Acceptor extends ChannelInboundHandlerAdapter {
         private final AtomicInteger users = new AtomicInteger();
+        private final Supplier<EventLoopState> nextLoop;
         private final HttpPipeline http;
         private final TcpPipeline tcp;
         private volatile ListenerContext listener;
 
-        Acceptor(ListenerContext listener, HttpPipeline http, TcpPipeline tcp) {
+        Acceptor(ListenerContext listener, Supplier<EventLoopState> nextLoop, HttpPipeline http, TcpPipeline tcp) {
+            this.nextLoop = nextLoop;
             this.http = http;
             this.tcp = tcp;
             this.listener = listener;
@@ -117,7 +128,11 @@ final class TcpListenerSocket implements ListenerSocket {
             var current = listener;
             Executor eventLoop = start -> {
                 connection.attr(START).set(start);
-                ctx.fireChannelRead(connection);
+                if (current.setup().certificates() == null) {
+                    ctx.fireChannelRead(connection);
+                } else {
+                    new QueuedConnection(current, connection, nextLoop.get()).enqueue();
+                }
             };
             if (current.isHttp()) {
                 http.serve(current, connection, eventLoop);
@@ -127,9 +142,41 @@ final class TcpListenerSocket implements ListenerSocket {
         }
     }
 
+    /// A TLS connection that waits to be registered with its event loop. None of its timeouts runs yet.
+    private record QueuedConnection(ListenerContext listener, Channel connection, EventLoopState state)
+            implements HandshakeQueue.Step {
+
+        void enqueue() {
+            try {
+                state.eventLoop.execute(
+                        () -> state.handshakes.add(listener, ConnectionAdmission.peer(connection), this));
+            } catch (RejectedExecutionException ended) {
+                connection.unsafe().closeForcibly();
+            }
+        }
+
+        /// Netty closes a connection that it cannot register.
+        @Override
+        public void run() {
+            connection.pipeline().addLast(STARTER);
+            state.eventLoop.register(connection);
+        }
+
+        @Override
+        public void refuse(RejectionCause cause, @Nullable String detail) {
+            listener.meters.connectionClosed();
+            listener.recordRejection(ConnectionAdmission.peer(connection), cause, detail);
+            // Only a registered connection reports its close, which frees its place in the limits.
+            state.eventLoop.register(connection).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
     private static final class ConnectionStarter extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel connection) {
+            connection.config().setOption(ChannelOption.TCP_NODELAY, true);
+            connection.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+            connection.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
             connection.attr(START).getAndSet(null).run();
         }
     }

@@ -261,7 +261,7 @@ class TlsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 3})
+    @ValueSource(ints = {1, 3})
     void aSilentClientIsDisconnectedAfterTheTimeout(int bytes) throws Exception {
         handshakeTimeout = Duration.ofMillis(100);
         try (var certificates = open(MinVersion.TLS_1_2, authority.issue(directory, "one", "one.example"))) {

@@ -92,7 +92,7 @@ class GatewayClosesIT {
     void aTimeoutOfTheConnectionDuringItsHandshakeCountsOnce() throws IOException {
         try (var gateway = start("http, " + authority.listenerTls(folder));
                 var client = beginHandshake(gateway)) {
-            gateway.passSilence(Duration.ofMinutes(1));
+            gateway.passSilence(gateway.listener().settings().timeouts().untilEndOfHandshake());
             client.readToEnd();
 
             assertRecordedOnce(gateway, RejectionCause.IDLE_TIMEOUT);

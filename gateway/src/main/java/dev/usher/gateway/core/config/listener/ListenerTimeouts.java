@@ -16,6 +16,9 @@ public record ListenerTimeouts(
         Duration body,
         Duration read) {
 
+    /// How long a new TLS connection may wait behind others. That time counts towards none of the timeouts.
+    public static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(60);
+
     private static final Duration BODY_DEFAULT = Duration.ofSeconds(30);
     private static final Duration READ_DEFAULT = Duration.ofSeconds(60);
 
@@ -61,5 +64,11 @@ public record ListenerTimeouts(
     /// With the default times for slow HTTP clients.
     public ListenerTimeouts(Duration handshake, Duration header, Duration idle, Duration connect, Duration response) {
         this(handshake, header, idle, connect, response, BODY_DEFAULT, READ_DEFAULT);
+    }
+
+    /// The longest time from the accept to the end of a TLS handshake. The PROXY header, the first byte, the choice of
+    /// a certificate and the rest each have a timeout.
+    public Duration untilEndOfHandshake() {
+        return header.plus(handshake.multipliedBy(3)).plus(QUEUE_WAIT_MAX);
     }
 }

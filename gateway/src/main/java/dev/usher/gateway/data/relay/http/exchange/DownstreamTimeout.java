@@ -35,11 +35,10 @@ public final class DownstreamTimeout {
         authorised = true;
     }
 
-    /// Starts the timeout of a new connection. With TLS it starts again after the handshake, whose three steps have
-    /// timeouts of their own: the first byte, the choice of a certificate and the rest.
+    /// Starts the timeout of a new connection. With TLS it starts again after the handshake, whose steps have
+    /// timeouts of their own.
     public void startConnectionTimeout(boolean tls) {
-        var handshake = tls ? settings.handshake().multipliedBy(3) : Duration.ZERO;
-        start(settings.header().plus(handshake), RejectionCause.IDLE_TIMEOUT);
+        start(tls ? settings.untilEndOfHandshake() : settings.header(), RejectionCause.IDLE_TIMEOUT);
     }
 
     /// Starts the header timeout; further bytes of the same head do not restart it.
