@@ -31,6 +31,7 @@ final class FieldActions {
     private final FieldTraffic traffic;
     private final FieldHistory history;
     private final FieldRestarts restarts;
+    private final FieldRenewals renewals;
     private final Map<Kind, Object> locks = new ConcurrentHashMap<>();
     private final AtomicInteger versions = new AtomicInteger();
 
@@ -42,6 +43,7 @@ final class FieldActions {
         this.installation = installation;
         this.traffic = traffic;
         this.history = history;
+        this.renewals = new FieldRenewals(installation, history);
         this.restarts = new FieldRestarts(installation, history);
     }
 
@@ -67,6 +69,8 @@ final class FieldActions {
     private void runInTurn(FieldSchedule.Entry entry) {
         var group = switch (entry.kind()) {
             case TAKEOVER, GATEWAY_CUT_OFF -> Kind.GATEWAY_KILLED;
+            // A process that starts beside a bad file has no good certificate to keep.
+            case GOOD_RENEWAL, BAD_RENEWAL -> Kind.GATEWAY_KILLED;
             case BAD_ROLLOUT, ROLLOUT_RUN -> Kind.GOOD_ROLLOUT;
             case STOP_FAILING_CHECK -> Kind.STOP_CLOSING_PORTS;
             case SPOOL_FULL -> Kind.DIRECTOR_KILLED;
@@ -123,6 +127,9 @@ final class FieldActions {
                         pick(random, List.of("-1h", "+1h", "-40", "+40")),
                         millis);
             case REVOCATION -> revoke(millis);
+            case RECONNECT_STORM -> hold(kind, "", "", 0, () -> traffic.storm(random), () -> {});
+            case GOOD_RENEWAL -> renewals.renew();
+            case BAD_RENEWAL -> renewals.renewBadly(pick(random, List.of(FieldRenewals.Mistake.values())), millis);
             default -> throw new IllegalArgumentException("kind: " + kind + " (expected: one that is drawn)");
         }
     }

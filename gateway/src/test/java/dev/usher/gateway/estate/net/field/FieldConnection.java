@@ -71,6 +71,7 @@ interface FieldConnection extends AutoCloseable {
             client = vertx.httpClientBuilder()
                     .with(new HttpClientOptions()
                             .setSsl(true)
+                            .setLocalAddress(sender.address())
                             .setUseAlpn(true)
                             .setTrustOptions(trust)
                             .setConnectTimeout(CONNECT_MILLIS)

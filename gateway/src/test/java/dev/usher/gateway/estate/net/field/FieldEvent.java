@@ -30,6 +30,9 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         SPOOL_FULL(30, 55),
         CLOCK_STEP(30, 120),
         REVOCATION(10, 30),
+        RECONNECT_STORM(0, 1),
+        GOOD_RENEWAL(0, 1),
+        BAD_RENEWAL(20, 50),
         // The others are not drawn, but observed.
         /// From the signal until the killed processes have ended.
         DIRECTOR_DIES(0, 0),

@@ -2,6 +2,7 @@ package dev.usher.gateway.estate.net.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import dev.usher.gateway.estate.net.Keepalived;
 import dev.usher.gateway.estate.net.LossyLinks;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +109,7 @@ final class FieldInstallation implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         delay("far", layout.sendersMillis);
         delay(layout.farHost, layout.hostMillis);
-        certificates.issue(folder, "site", address("one"), address("two"), Keepalived.ADDRESS);
+        issueCertificate("site", TestCertificates.NOT_BEFORE, TestCertificates.NOT_AFTER);
         var url = TestPostgresql.url(database).replace(database.host(), "") + "?host=" + postgresql.socketFolder();
         for (var name : GATEWAYS) {
             var gateway = new FieldGateway(network, name, folder, prefix(name), url, layout.loops);
@@ -134,6 +136,14 @@ final class FieldInstallation implements AutoCloseable {
                  "access": {"restriction": {"enabled": true, "sources": ["%s", "%s", "%s", "%s"]}, "tokens": {"enabled": true}}}
                 """.formatted(
                         address("near"), address("far"), FieldSender.ALLOWED, FieldSender.CROWD.address()));
+    }
+
+    /// Writes a certificate for the gateways and its key, and returns the certificate's file.
+    Path issueCertificate(String name, Instant notBefore, Instant notAfter) {
+        var validity = new ValidityPeriod(notBefore, notAfter);
+        return certificates
+                .issue(folder, name, "EC", validity, address("one"), address("two"), Keepalived.ADDRESS)
+                .certificate();
     }
 
     /// The process that delays the frames ends with the network.

@@ -19,6 +19,9 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
 
     private static final int CROWD_DEVICES = 2000;
 
+    /// Their own handshakes share the two cores with the whole installation.
+    private static final int STORM_AGENTS = 500;
+
     /// The protocol to the gateway, and for Devices the one to the Directors.
     enum Way {
         HTTP(8443),
@@ -72,7 +75,9 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
         STEADY,
         BURSTS,
         SILENT,
-        CROWD
+        CROWD,
+        /// One request, at the same moment as many others.
+        STORM
     }
 
     enum Right {
@@ -104,12 +109,21 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
         return all;
     }
 
+    /// The Agents of a reconnect storm, at addresses of the crowd.
+    static List<FieldSender> ofStorm() {
+        return CROWD.addresses().stream()
+                .limit(STORM_AGENTS)
+                .map(address -> new FieldSender(Way.HTTP, Rhythm.STORM, Right.ALLOWED, CROWD.machine, address))
+                .toList();
+    }
+
     long pauseMillis(Random random) {
         return switch (rhythm) {
             case STEADY -> random.nextLong(100, way == Way.CURL ? 5_000 : 700);
             case BURSTS -> random.nextInt(way == Way.CURL ? 4 : 20) == 0 ? random.nextLong(5_000, 40_000) : 0;
             case SILENT -> random.nextLong(60_000, 200_000);
             case CROWD -> 4;
+            case STORM -> 0;
         };
     }
 

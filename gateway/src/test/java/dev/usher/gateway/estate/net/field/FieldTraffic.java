@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ final class FieldTraffic implements AutoCloseable {
     private final List<Vertx> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch finishing = new CountDownLatch(1);
+    private final AtomicInteger stormMessages = new AtomicInteger();
 
     FieldTraffic(FieldInstallation installation, FieldHistory history) {
         this.installation = installation;
@@ -75,6 +78,21 @@ final class FieldTraffic implements AutoCloseable {
         threads.add(network.startThread(crowd.machine(), crowd.name(), new Sending(crowd, vertx, random)));
     }
 
+    /// Lets many Agents connect at once, and returns when each has its answer. Needs the routes of [#startCrowd].
+    void storm(Random random) {
+        var senders = FieldSender.ofStorm();
+        var start = new Phaser(senders.size());
+        var agents = new ArrayList<Thread>();
+        for (var sender : senders) {
+            var sending = new Sending(sender, clients.get(FieldSender.MACHINES.indexOf(sender.machine())), random);
+            agents.add(installation.network.startThread(sender.machine(), sender.name(), () -> {
+                start.arriveAndAwaitAdvance();
+                sending.sendOne(stormMessages.incrementAndGet());
+            }));
+        }
+        FieldInstallation.await("the storm ends", () -> agents.stream().noneMatch(Thread::isAlive));
+    }
+
     private final class Sending implements Runnable {
         private final FieldSender sender;
         private final Vertx vertx;
@@ -96,17 +114,30 @@ final class FieldTraffic implements AutoCloseable {
                 for (int number = 1; goesOnAfter(pause); number++) {
                     boolean floods = steadyDevice && FieldClock.now() < floodEnd;
                     var message = new FieldMessage(sender, number, steadyDevice && !floods && random.nextInt(100) == 0);
-                    history.messages().put(message.id(), message);
-                    var text = message.text(floods ? 7000 : random.nextInt(400));
-                    do {
-                        message.attempts().add(attempt(text));
-                    } while (!message.attempts().getLast().isFinal() && sender.hasRight() && goesOnAfter(500));
+                    deliver(message, floods ? 7000 : random.nextInt(400));
                     pause = floods ? 20 : sender.pauseMillis(random);
                 }
                 disconnect();
             } catch (IOException | InterruptedException e) {
                 history.addProblem(sender.name() + ": " + e);
             }
+        }
+
+        void sendOne(int number) {
+            try {
+                deliver(new FieldMessage(sender, number, false), random.nextInt(400));
+                disconnect();
+            } catch (IOException | InterruptedException e) {
+                history.addProblem(sender.name() + ": " + e);
+            }
+        }
+
+        private void deliver(FieldMessage message, int length) throws IOException, InterruptedException {
+            history.messages().put(message.id(), message);
+            var text = message.text(length);
+            do {
+                message.attempts().add(attempt(text));
+            } while (!message.attempts().getLast().isFinal() && sender.hasRight() && goesOnAfter(500));
         }
 
         private Attempt attempt(String text) throws IOException {
