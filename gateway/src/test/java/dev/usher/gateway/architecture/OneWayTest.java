@@ -38,6 +38,7 @@ class OneWayTest {
                         "Authoriser.expiry",
                         "AccessStages.runStages",
                         "Authoriser.digestsOf",
+                        "Authoriser.ownerOfSent",
                         "RememberedRun.authenticate",
                         "Authoriser.canSetHeaders");
         assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");

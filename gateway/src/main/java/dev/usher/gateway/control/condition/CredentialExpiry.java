@@ -5,6 +5,7 @@ import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.gateway.control.store.IndexedTokens;
 import dev.usher.gateway.control.store.TokenRow;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenName;
@@ -34,9 +35,13 @@ record CredentialExpiry(
                 .flatMap(validities -> validities.stream().limit(1))
                 .toList();
         var requirements = listeners.stream()
-                .filter(listener -> listener.routes().stream()
-                        .anyMatch(route -> route.cluster().equals(cluster.name())))
-                .map(ListenerSettings::tokenRequirement)
+                .flatMap(listener -> listener.routes().stream()
+                        // A cluster that does without tokens is not meant to be chosen by one.
+                        .filter(route -> route.clusterOf() != ClusterOf.TOKEN
+                                || token != null
+                                || cluster.access().tokens().enabled())
+                        .filter(route -> route.leadsTo(cluster.name()))
+                        .map(listener::tokenRequirementAt))
                 .toList();
         boolean clusterDecides =
                 requirements.isEmpty() || requirements.contains(ListenerSettings.TokenRequirement.AS_CLUSTER);

@@ -15,6 +15,7 @@ import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -123,6 +124,22 @@ public final class JwtChecker implements JwtVerifier {
     @Override
     public boolean isMeantFor(Cluster cluster, String jwt) {
         return UnverifiedJwt.parse(jwt, parsed -> cluster.issuers().stream().anyMatch(parsed::isMeantFor), _ -> false);
+    }
+
+    @Override
+    public List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt) {
+        var trusting =
+                clusters.stream().filter(each -> !each.issuers().isEmpty()).toList();
+        return trusting.isEmpty()
+                ? List.of()
+                : UnverifiedJwt.parse(
+                        jwt,
+                        parsed -> trusting.stream()
+                                .filter(each -> each.issuers().stream().anyMatch(parsed::fits))
+                                .map(Cluster::name)
+                                .sorted()
+                                .toList(),
+                        _ -> List.of());
     }
 
     /// Those of the enabled clusters.

@@ -94,6 +94,12 @@ record UnverifiedJwt(JWSObject signed, Map<String, Object> claims) {
                 && entry.isAddressedBy(entry.audienceClaim().findIn(claims));
     }
 
+    boolean fits(IssuerSettings entry) {
+        return isMeantFor(entry)
+                && entry.subjectClaim().findIn(claims) instanceof String subject
+                && entry.admits(subject);
+    }
+
     /// Its claims, once `key` is known to have signed it.
     SignedClaims signedBy(SigningKey key, IssuerSettings.KeySource source, List<IssuerSettings> issuers) {
 

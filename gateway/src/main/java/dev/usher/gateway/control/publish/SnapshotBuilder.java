@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.DirectorSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.ManagementMode;
@@ -21,9 +22,12 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.DirectorCertificateVerifier;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.RouteTable;
 import dev.usher.gateway.core.snapshot.ServiceHeaders;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.snapshot.TokenDigestIndex;
+import dev.usher.gateway.core.snapshot.TokenOwners;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -31,6 +35,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +60,9 @@ public final class SnapshotBuilder {
     /// The same for the look-ups of files.
     private final Map<ListWithFile, IpAllowList> lookups = new HashMap<>();
 
+    private SortedMap<ClusterName, TokenDigestIndex> indexedTokens = new TreeMap<>();
+    private TokenOwners tokenOwners = new TokenOwners(indexedTokens);
+
     private final String localZone;
 
     /// @param localZone the gateway's zone; empty for none
@@ -74,6 +83,15 @@ public final class SnapshotBuilder {
     /// @param complete whether there are no other clusters
     public ConfigurationSnapshot build(
             List<ListenerSettings> declaredListeners, List<ClusterSettings> declaredClusters, boolean complete) {
+        return build(declaredListeners, declaredClusters, complete, !complete);
+    }
+
+    /// @param lacksClusters whether not even a saved copy of the store stands in for the other clusters
+    public ConfigurationSnapshot build(
+            List<ListenerSettings> declaredListeners,
+            List<ClusterSettings> declaredClusters,
+            boolean complete,
+            boolean lacksClusters) {
         var next = new IdentityHashMap<ClusterSettings, Cluster>();
         var clusters = new HashMap<ClusterName, Cluster>();
         for (var settings : declaredClusters) {
@@ -88,7 +106,15 @@ public final class SnapshotBuilder {
                         .noneMatch(cluster -> list.equals(cluster.allowList()) || list.equals(cluster.denyList())));
         forgetUnusedVerifiers(declaredClusters);
         var listeners = new HashMap<ListenerName, ListenerPolicy>();
-        declaredListeners.forEach(settings -> listeners.put(settings.name(), listener(settings, clusters)));
+        var names = clusters.keySet().stream().sorted().toList();
+        indexTokens(
+                declaredListeners.stream().anyMatch(each -> RoutingRule.matchTokens(each.routes()))
+                        ? clusters.values()
+                        : List.of());
+        for (var settings : declaredListeners) {
+            var table = RouteTable.of(settings.routes(), names, tokenOwners, lacksClusters);
+            listeners.put(settings.name(), listener(settings, table, clusters));
+        }
         unions.values()
                 .retainAll(listeners.values().stream()
                         .map(ListenerPolicy::connectionAllowList)
@@ -96,13 +122,22 @@ public final class SnapshotBuilder {
         return new ConfigurationSnapshot(0, listeners, clusters, complete);
     }
 
-    private ListenerPolicy listener(ListenerSettings settings, Map<ClusterName, Cluster> clusters) {
+    private void indexTokens(Collection<Cluster> clusters) {
+        var tokens = new TreeMap<ClusterName, TokenDigestIndex>();
+        clusters.forEach(cluster -> tokens.put(cluster.name(), cluster.tokens()));
+        if (!tokens.equals(indexedTokens)) {
+            indexedTokens = tokens;
+            tokenOwners = new TokenOwners(tokens);
+        }
+    }
+
+    private ListenerPolicy listener(ListenerSettings settings, RouteTable table, Map<ClusterName, Cluster> clusters) {
         var syslog = settings.protocol().syslog();
         return new ListenerPolicy(
                 settings.name(),
-                settings.routes(),
-                combinedAllowList(listsBehind(settings, clusters, Cluster::allowList)),
-                listsBehind(settings, clusters, Cluster::denyList),
+                table,
+                combinedAllowList(listsBehind(table, clusters, Cluster::allowList)),
+                listsBehind(table, clusters, Cluster::denyList),
                 IpAllowList.of(settings.trustedProxies()),
                 settings.tokenRequirement(),
                 Map.of(),
@@ -116,11 +151,12 @@ public final class SnapshotBuilder {
 
     /// One list of each cluster behind the listener; empty if one of them has none.
     private static List<IpAllowList> listsBehind(
-            ListenerSettings settings,
-            Map<ClusterName, Cluster> clusters,
-            Function<Cluster, @Nullable IpAllowList> listOf) {
+            RouteTable table, Map<ClusterName, Cluster> clusters, Function<Cluster, @Nullable IpAllowList> listOf) {
         var lists = new LinkedHashSet<IpAllowList>();
-        for (var route : settings.routes()) {
+        if (table.lacksClusters()) {
+            return List.of();
+        }
+        for (var route : table.routes()) {
             var cluster = clusters.get(route.cluster());
             var list = cluster == null ? null : listOf.apply(cluster);
             if (list == null) {

@@ -63,7 +63,7 @@ final class SnapshotStateMerger {
         }
         var next = new ListenerPolicy(
                 declared.name(),
-                declared.routes(),
+                declared.table().reusing(before.table()),
                 reuse(before.connectionAllowList(), declared.connectionAllowList()),
                 reuse(before.connectionDenyLists(), declared.connectionDenyLists()),
                 reuseAllowList(before.trustedProxies(), declared.trustedProxies()),

@@ -349,7 +349,10 @@ public final class ConfigurationReconciler implements AutoCloseable {
         var rows = copy == null ? List.<DirectorRow>of() : copy.directors();
         var clusters = targets.discovery()
                 .withDirectors(configured, rows.stream().map(DirectorRow::name).toList());
-        var config = configBuilder.build(listeners, clusters, complete);
+        boolean hasSavedCopy = !storeLoaded
+                && storeComponents != null
+                && storeComponents.copyCache().current() != null;
+        var config = configBuilder.build(listeners, clusters, complete, !complete && !hasSavedCopy);
         targets.publisher().updateConfig(devices.addTo(config, listeners, copy), () -> {
             targets.clusterStates().updateClusters(clusters);
             if (copy != null) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the registered Devices to a snapshot: their clusters for listeners that route by `device_cluster`, and their
+/// Adds the registered Devices to a snapshot: their clusters for listeners that route by them, and their
 /// names for those that export OTLP. *Confined to one thread at a time.*
 final class DeviceAssignments {
     private final Index<ClusterName> clusters = new Index<>(DeviceRow::cluster);
@@ -27,9 +27,10 @@ final class DeviceAssignments {
             return config;
         }
         var listeners = new HashMap<>(config.listeners());
-        listeners.replaceAll((_, listener) -> RoutingRule.matchDevices(listener.routes())
-                ? listener.withDeviceClusters(clusters.of(copy.devices()))
-                : listener);
+        listeners.replaceAll(
+                (_, listener) -> RoutingRule.matchDevices(listener.table().written())
+                        ? listener.withDeviceClusters(clusters.of(copy.devices()))
+                        : listener);
         boolean needsNames =
                 settings.stream().anyMatch(listener -> listener.protocol().exportsOtlp());
         return new ConfigurationSnapshot(

@@ -3,6 +3,7 @@ package dev.usher.gateway.core.config;
 import dev.usher.gateway.core.config.cluster.DirectorHost;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
@@ -82,7 +83,9 @@ record ChainedTraffic(
     static ChainedTraffic taking(ListenerSettings listener, int route) {
         var missed = new HashSet<Set<Condition>>();
         for (int i = 0; i < route; i++) {
-            missed.add(conditions(listener, i));
+            if (!needsToken(listener, i)) {
+                missed.add(conditions(listener, i));
+            }
         }
         return new ChainedTraffic(conditions(listener, route), missed, null);
     }
@@ -95,6 +98,9 @@ record ChainedTraffic(
         var routed = new LinkedHashMap<Integer, ChainedTraffic>();
         var passed = new HashSet<>(missed);
         for (int i = 0; i < listener.routes().size(); i++) {
+            if (needsToken(listener, i)) {
+                continue;
+            }
             var route = conditions(listener, i);
             var all = new HashSet<>(met);
             all.addAll(route);
@@ -252,6 +258,11 @@ record ChainedTraffic(
                                 && !beginsWithin(sources.addresses(), others.addresses())
                                 && !beginsWithin(others.addresses(), sources.addresses());
                 };
+    }
+
+    /// A token is not passed on to Directors, so relayed traffic takes no such route.
+    private static boolean needsToken(ListenerSettings listener, int route) {
+        return listener.routes().get(route).clusterOf() == ClusterOf.TOKEN;
     }
 
     private static Set<Condition> conditions(ListenerSettings listener, int route) {

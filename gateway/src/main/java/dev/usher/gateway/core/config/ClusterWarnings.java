@@ -39,7 +39,11 @@ public record ClusterWarnings(
         var warnings = new ArrayList<ClusterWarning>();
         BiConsumer<String, String> doubtful = (path, problem) -> warnings.add(ClusterWarning.doubtful(path, problem));
         checkAccess(cluster.access(), lacksTokens, warnings);
-        new IssuerWarnings(cluster, doubtful).find(listeners, clusters, oidc);
+        var routed = listeners.stream()
+                .map(each -> each.withRoutesFor(List.of(cluster.name())))
+                .toList();
+        new IssuerWarnings(cluster, doubtful).find(routed, clusters, oidc);
+        new ClusterOfWarnings(cluster, doubtful).find(listeners, clusters);
         DoubtfulPolicies.find(cluster, zone, doubtful);
         var coordination = cluster.coordination();
         if (coordination.plaintextAccepted() && !coordination.tls().enabled()) {
@@ -49,8 +53,7 @@ public record ClusterWarnings(
                     null,
                     "accepted: anyone who reaches the coordination ports can read and write the roster"));
         }
-        listeners.forEach(
-                listener -> new ListenerWarnings(listener, cluster, warnings::add).find(hasTokens, lacksTokens));
+        routed.forEach(listener -> new ListenerWarnings(listener, cluster, warnings::add).find(hasTokens, lacksTokens));
         return warnings.stream().distinct().toList();
     }
 

@@ -66,7 +66,9 @@ final class CrossSectionChecks {
                 && tokenChecks.stream()
                         .anyMatch(check ->
                                 RoutingRule.matchDevices(check.listener().routes()))) {
-            root.mistake("store", "missing (expected: store, which holds the Devices that device_cluster matches)");
+            root.mistake(
+                    "store",
+                    "missing (expected: store, which holds the Devices that device_cluster matches, or cluster_of)");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.cluster.HeaderSource;
 import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.config.cluster.ServiceSettings;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.process.OidcSettings;
@@ -69,8 +70,9 @@ record IssuerWarnings(ClusterSettings cluster, BiConsumer<String, String> warnin
             case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
         };
         return listener.routes().stream()
-                .filter(route ->
-                        asks && route.token() == null && route.cluster().equals(cluster.name()));
+                .filter(route -> (asks || route.clusterOf() == ClusterOf.TOKEN)
+                        && route.token() == null
+                        && route.cluster().equals(cluster.name()));
     }
 
     /// Its own services, and the fallbacks that get requests with its tokens, by their names.

@@ -140,7 +140,9 @@ public final class ListenerLoops {
             Predicate<Target> isNew,
             Duration dnsWait) {
         var loops = new ListenerLoops(
-                listeners,
+                listeners.stream()
+                        .map(each -> each.withRoutesFor(ClusterSettings.namesOf(clusters)))
+                        .toList(),
                 name -> clusters.stream()
                         .filter(cluster -> cluster.enabled() && cluster.name().equals(name))
                         .map(cluster -> new Members(cluster.directors(), cluster.policies()))

@@ -2,6 +2,8 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.foundation.configreader.ConfigSection;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
+import dev.usher.gateway.core.config.listener.ClusterOf;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.model.ClusterName;
@@ -13,8 +15,10 @@ import java.util.Objects;
 record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
 
     void report(Map<ClusterName, ClusterSettings> clusters) {
-        var names = new LinkedHashSet<>(
-                listener.routes().stream().map(RoutingRule::cluster).toList());
+        checkClusterOfToken();
+        var names = new LinkedHashSet<>(listener.withRoutesFor(clusters.keySet()).routes().stream()
+                .map(RoutingRule::cluster)
+                .toList());
         names.stream().map(clusters::get).filter(Objects::nonNull).forEach(this::check);
         OtlpServiceCheck.problems(listener, clusters.values())
                 .forEach(text -> section.addMistake(writtenKey("routes"), text));
@@ -23,6 +27,26 @@ record ListenerTokenCheck(ConfigSection section, ListenerSettings listener) {
     /// A single route may be written as `target`.
     String writtenKey(String key) {
         return key.equals("routes") && section.count(key) == 0 ? "target" : key;
+    }
+
+    /// A TCP connection is routed before its data is read, so the gateway has to know that a token comes first.
+    private void checkClusterOfToken() {
+        if (!RoutingRule.matchTokens(listener.routes()) || listener.protocol() instanceof HttpListenerSettings) {
+            return;
+        }
+        boolean readsToken = switch (listener.tokenRequirement()) {
+            case REQUIRED, FIRST_LINE -> true;
+            case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
+            case AS_CLUSTER ->
+                listener.protocol().carriesTokens()
+                        && listener.routes().stream().allMatch(route -> route.clusterOf() == ClusterOf.TOKEN);
+        };
+        if (!readsToken) {
+            section.addMistake(
+                    writtenKey("routes"),
+                    "cluster_of: token, but its senders need not send one (expected: cluster_of: device,"
+                            + " or on TCP token: required or first_line)");
+        }
     }
 
     private void check(ClusterSettings cluster) {

@@ -2,6 +2,8 @@ package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -18,15 +20,17 @@ record ListenerWarnings(ListenerSettings listener, ClusterSettings cluster, Cons
                 .noneMatch(target -> target.cluster().equals(cluster.name()))) {
             return;
         }
-        if (listener.routes().stream().anyMatch(route -> route.cluster().equals(cluster.name()))) {
-            checkTokens(hasTokens, lacksTokens);
+        for (var route : listener.routes()) {
+            // A cluster without tokens gets no requests by their choice.
+            if (route.leadsTo(cluster.name()) && (hasTokens || route.clusterOf() != ClusterOf.TOKEN)) {
+                checkTokens(listener.tokenRequirementAt(route), hasTokens, lacksTokens);
+            }
         }
         TcpTenantCheck.warnings(listener, List.of(cluster)).forEach(text -> warn("services", "protocol", text));
         OpenRouteCheck.warnings(listener, List.of(cluster)).forEach(text -> warn("services", "routes", text));
     }
 
-    private void checkTokens(boolean hasTokens, boolean lacksTokens) {
-        var requirement = listener.tokenRequirement();
+    private void checkTokens(TokenRequirement requirement, boolean hasTokens, boolean lacksTokens) {
         boolean enabled = cluster.access().tokens().enabled();
         if (requirement == TokenRequirement.CLIENT_CERTIFICATE || listener.cannotMeetClusterTokens()) {
             return;

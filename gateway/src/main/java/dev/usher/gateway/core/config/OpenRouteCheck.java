@@ -26,8 +26,8 @@ public final class OpenRouteCheck {
         var routes = listener.routes();
         for (int i = 0; i < routes.size(); i++) {
             var lending = routes.get(i)
-                    .target()
-                    .services()
+                    .forClusters(ClusterSettings.namesOf(clusters))
+                    .flatMap(route -> route.target().services())
                     .filter(target -> lendsIdentity(target, clusters))
                     .map(ServiceTarget::toString)
                     .distinct()

@@ -22,7 +22,9 @@ public final class OtlpServiceCheck {
         if (!listener.protocol().exportsOtlp()) {
             return List.of();
         }
-        return RoutingRule.servicesOf(listener.routes()).stream()
+        return RoutingRule.servicesOf(listener.withRoutesFor(ClusterSettings.namesOf(clusters))
+                        .routes())
+                .stream()
                 .distinct()
                 .flatMap(target -> clusters.stream()
                         .filter(cluster -> cluster.name().equals(target.cluster()))

@@ -29,7 +29,11 @@ public final class TcpTenantCheck {
         }
         var warnings = new ArrayList<String>();
         for (var target :
-                RoutingRule.servicesOf(listener.routes()).stream().distinct().toList()) {
+                RoutingRule.servicesOf(listener.withRoutesFor(ClusterSettings.namesOf(clusters))
+                                .routes())
+                        .stream()
+                        .distinct()
+                        .toList()) {
             var headers = clusters.stream()
                     .filter(cluster -> cluster.name().equals(target.cluster()))
                     .flatMap(cluster -> identityParts(cluster, target.service()))

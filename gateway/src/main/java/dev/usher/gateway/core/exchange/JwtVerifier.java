@@ -1,8 +1,11 @@
 package dev.usher.gateway.core.exchange;
 
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
+import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ public interface JwtVerifier {
 
     /// Whether it names an issuer and an audience of the cluster. Its signature is not checked.
     boolean isMeantFor(Cluster cluster, String jwt);
+
+    /// Those of `clusters` whose issuer, audience and subject it names. Its signature is not checked.
+    List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt);
 
     /// @param then called once, on any thread
     void verify(Question question, String jwt, Consumer<JwtVerdict> then);

@@ -18,6 +18,9 @@ public sealed interface PresentedToken {
         default boolean advance() {
             return false;
         }
+
+        /// Turns back to the first value.
+        default void rewind() {}
     }
 
     /// A token whose value is not at hand, such as the one that a connection was accepted with.

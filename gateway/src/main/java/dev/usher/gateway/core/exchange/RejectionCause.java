@@ -17,6 +17,8 @@ public enum RejectionCause {
     TOKEN_UNKNOWN,
     TOKEN_EXPIRED,
     TOKEN_REVOKED,
+    /// Two clusters accept the token that is to choose one.
+    TOKEN_AMBIGUOUS,
     /// The allow-list does not cover the source address.
     ACL_DENIED,
     /// The token is valid, but not for this listener or source address.

@@ -22,7 +22,7 @@ public final class RememberedRequest implements RoutableRequest {
         this.taken = routes.get(route);
         this.passedBy = routes.stream()
                 .limit(route)
-                .filter(each -> surelyAppliesTo(each.match(), source))
+                .filter(each -> each.clusterOf() == null && surelyAppliesTo(each.match(), source))
                 .toList();
         this.waiverDenied = waiverDenied;
     }

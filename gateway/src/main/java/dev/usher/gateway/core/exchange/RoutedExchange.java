@@ -1,6 +1,7 @@
 package dev.usher.gateway.core.exchange;
 
 import dev.usher.gateway.core.config.cluster.PathPrefix;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.CopyTarget;
 import dev.usher.gateway.core.config.listener.RouteTarget;
 import dev.usher.gateway.core.model.ServiceName;
@@ -39,6 +40,10 @@ public record RoutedExchange(
 
     public RouteTarget target() {
         return listener.routes().get(route).target();
+    }
+
+    public boolean isChosenByToken() {
+        return listener.table().tokenOwners() != null && target().clusterOf() == ClusterOf.TOKEN;
     }
 
     /// The cluster whose allow-list and tokens apply.

@@ -72,7 +72,7 @@ public record ConfigurationSnapshot(
     public Map<ClusterName, Set<ServiceName>> missingServices() {
         var missing = new HashMap<ClusterName, Set<ServiceName>>();
         for (var listener : listeners.values()) {
-            for (var route : RoutingRule.servicesOf(listener.routes())) {
+            for (var route : RoutingRule.servicesOf(listener.table().written())) {
                 var cluster = clusters.get(route.cluster());
                 if (cluster != null && !cluster.hasDirectorWith(route.service())) {
                     missing.computeIfAbsent(cluster.name(), _ -> new HashSet<>())

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// A listener's routes and access rules in the snapshot. Its address, limits and timeouts are not here:
 /// they are fixed when it starts.
 ///
-/// @param routes tried in order; the first that matches wins
 /// @param connectionAllowList the addresses that at least one cluster behind this listener allows; null
 /// when one allows all
 /// @param connectionDenyLists the deny list of each cluster behind this listener; empty when one has none
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param syslogProtocol null unless its Directors get syslog messages by TCP or OTLP
 public record ListenerPolicy(
         ListenerName name,
-        List<RoutingRule> routes,
+        RouteTable table,
         @Nullable IpAllowList connectionAllowList,
         List<IpAllowList> connectionDenyLists,
         IpAllowList trustedProxies,
@@ -34,7 +33,6 @@ public record ListenerPolicy(
         @Nullable DirectorProtocol syslogProtocol) {
 
     public ListenerPolicy {
-        routes = List.copyOf(routes);
         connectionDenyLists = List.copyOf(connectionDenyLists);
     }
 
@@ -45,13 +43,26 @@ public record ListenerPolicy(
             @Nullable IpAllowList connectionAllowList,
             IpAllowList trustedProxies,
             TokenRequirement tokenRequirement) {
-        this(name, routes, connectionAllowList, List.of(), trustedProxies, tokenRequirement, Map.of(), null);
+        this(
+                name,
+                RouteTable.of(routes),
+                connectionAllowList,
+                List.of(),
+                trustedProxies,
+                tokenRequirement,
+                Map.of(),
+                null);
+    }
+
+    /// Tried in order; the first that matches wins. Each has its cluster.
+    public List<RoutingRule> routes() {
+        return table.routes();
     }
 
     public ListenerPolicy withDeviceClusters(Map<IpAddress, ClusterName> assigned) {
         return new ListenerPolicy(
                 name,
-                routes,
+                table,
                 connectionAllowList,
                 connectionDenyLists,
                 trustedProxies,

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.model.TokenName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.net.IpAllowList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,10 @@ public record Token(
     /// What the access log calls a refused token. A stored one has no name there.
     public static @Nullable TokenName nameIfJwt(@Nullable Token refused) {
         return refused == null || refused.jwt == null ? null : refused.name;
+    }
+
+    public boolean isInScope(ListenerName listener, IpAddress source) {
+        return (listeners.isEmpty() || listeners.contains(listener)) && (sources == null || sources.contains(source));
     }
 
     public boolean hasByteLimit() {

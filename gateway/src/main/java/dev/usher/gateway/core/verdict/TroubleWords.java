@@ -227,6 +227,11 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.FINAL,
                         "senders to %s {have|had} an expired token",
                         "Give them a new token; usher top --by token names the old one.");
+            case TOKEN_AMBIGUOUS ->
+                new TroubleWords(
+                        Nature.FINAL,
+                        "senders to %s {have|had} a token that two clusters accept",
+                        "usher explain names the clusters; let only one accept it.");
             case TOKEN_REVOKED ->
                 new TroubleWords(
                         Nature.FINAL,
@@ -309,7 +314,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                 new TroubleWords(
                         Nature.FINAL,
                         "no route of %s {matches|matched}",
-                        "Correct the address at the senders, or add a route unless the request is a query.");
+                        "Correct the address at the senders, or add a route unless the request is a query."
+                                + " With cluster_of, assign the Device to a cluster.");
             case BAD_REQUEST, UNSUPPORTED_CODING ->
                 new TroubleWords(
                         Nature.FINAL,

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.delivery;
 
-import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.delivery.spool.Spool;
@@ -31,11 +30,17 @@ public final class RouteQueue {
     /// operator replaces that target.
     public static String name(ListenerPolicy listener, int route) {
         var target = listener.routes().get(route).target().first();
-        for (var rule : listener.routes()) {
-            if (rule.match().equals(RouteMatch.ALL) && rule.target().first().equals(target)) {
+        for (var rule : listener.table().written()) {
+            if (rule.matchesEverything() && rule.target().first().equals(target)) {
                 return "default";
             }
         }
         return target.cluster() + "@" + target.service();
+    }
+
+    /// Whether a target with `cluster_of` would lead to `queue`, if its cluster existed.
+    public static boolean isOfAnyCluster(ListenerPolicy listener, String queue) {
+        return listener.table().written().stream()
+                .anyMatch(rule -> rule.clusterOf() != null && queue.endsWith("@" + rule.service()));
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Takes endpoints out of rotation while they close one of the [ListenerLoops]. Validation cannot see what discovery,
@@ -76,7 +77,10 @@ public final class ListenerLoopGuard {
     }
 
     private synchronized void update() {
-        var loops = new ListenerLoops(listeners, this::membersOf, this::devicesOf);
+        var clusters = new TreeSet<>(snapshot.clusters().keySet());
+        var routed =
+                listeners.stream().map(each -> each.withRoutesFor(clusters)).toList();
+        var loops = new ListenerLoops(routed, this::membersOf, this::devicesOf);
         portsMatch = !loops.isEmpty();
         var nowGuarded = new HashSet<EndpointHealth>();
         var nowEstablished = new HashSet<Target>();

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import java.util.List;
@@ -30,16 +31,20 @@ final class FormerTargets {
 
     /// Whether a new port of one of the services of `removed` may be meant for another protocol. If no listener
     /// uses the service any more, only TCP may try such a port, because a connection shows the mistake.
-    static boolean mayChangeTransport(ListenerSettings removed, List<ListenerSettings> next) {
+    static boolean mayChangeTransport(
+            ListenerSettings removed, List<ListenerSettings> next, Set<ClusterName> clusters) {
         var own = removed.protocol().directorProtocol();
-        return RoutingRule.servicesOf(removed.routes()).stream().anyMatch(service -> {
-            var transports = next.stream()
-                    .filter(listener ->
-                            RoutingRule.servicesOf(listener.routes()).contains(service))
-                    .map(listener -> listener.protocol().directorProtocol())
-                    .toList();
-            return transports.isEmpty() ? own != DirectorProtocol.TCP : !transports.contains(own);
-        });
+        return RoutingRule.servicesOf(removed.withRoutesFor(clusters).routes()).stream()
+                .anyMatch(service -> {
+                    var transports = next.stream()
+                            .filter(listener -> RoutingRule.servicesOf(
+                                            listener.withRoutesFor(List.of(service.cluster()))
+                                                    .routes())
+                                    .contains(service))
+                            .map(listener -> listener.protocol().directorProtocol())
+                            .toList();
+                    return transports.isEmpty() ? own != DirectorProtocol.TCP : !transports.contains(own);
+                });
     }
 
     /// Whether `snapshot` has all the targets, with the same ports.

@@ -192,7 +192,8 @@ public final class ListenerContext {
             lastPolicy = policy;
         }
         boolean changesTransport = successor == null
-                ? FormerTargets.mayChangeTransport(settings(), next)
+                ? FormerTargets.mayChangeTransport(
+                        settings(), next, snapshot.clusters().keySet())
                 : successor.directorProtocol() != own.directorProtocol();
         if (policy != null && changesTransport) {
             formerTargets = new FormerTargets(policy, snapshot);

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.loop;
 
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -38,11 +39,14 @@ public final class RouteSelectors {
         return selector;
     }
 
+    private static Object conditionsOf(RoutingRule route) {
+        return route.clusterOf() == ClusterOf.TOKEN ? List.of(route.match(), route.cluster()) : route.match();
+    }
+
     private void renumber(List<RoutingRule> next) {
-        var matches = next.stream().map(RoutingRule::match).toList();
+        var matches = next.stream().map(RouteSelectors::conditionsOf).toList();
         var kept = new HashMap<Integer, ServiceDirectorSelector>();
-        byIndex.forEach(
-                (index, selector) -> kept.put(matches.indexOf(routes.get(index).match()), selector));
+        byIndex.forEach((index, selector) -> kept.put(matches.indexOf(conditionsOf(routes.get(index))), selector));
         kept.remove(-1);
         byIndex = kept;
         routes = next;

@@ -128,7 +128,7 @@ public final class DecisionRecordBuilder {
         return new DecisionRecord(
                 entry,
                 authorised,
-                routed == null ? -1 : routed.route(),
+                routed == null ? -1 : routed.listener().table().writtenIndex(routed.route()),
                 restricted,
                 choice,
                 first == null ? null : first.name(),

@@ -11,9 +11,11 @@ import dev.usher.gateway.core.exchange.StageResult.Rejected;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.policy.AclStage;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import dev.usher.gateway.data.policy.TokenOwner;
 import org.jspecify.annotations.Nullable;
 
 /// The only copy of the order of the stages. The [Authoriser] runs them for traffic, and a [RememberedRun] for a
@@ -34,14 +36,38 @@ abstract class AccessStages {
             RoutableRequest request,
             PresentedToken token,
             @Nullable RoutedExchange bound) {
+        if (policy.table().tokenOwners() == null) {
+            return runStages(policy, source, request, token, bound, TokenOwner.MISSING);
+        }
+        var owner = ownerOf(token, policy, source);
+        if (owner.equals(TokenOwner.MISSING)) {
+            if (!isHttp) {
+                // A TCP connection has to send its token before a later route may take or refuse it.
+                return new Rejected<>(RejectionCause.TOKEN_MISSING);
+            }
+        } else if (policy.table().lacksClusters() && TokenOwner.isNone(owner)) {
+            owner = new Rejected<>(RejectionCause.NOT_READY);
+        }
+        return runStages(policy, source, request, token, bound, owner);
+    }
+
+    /// The same when the cluster of the token is known.
+    final StageResult<AuthenticatedExchange> runStages(
+            ListenerPolicy policy,
+            IpAddress source,
+            RoutableRequest request,
+            PresentedToken token,
+            @Nullable RoutedExchange bound,
+            StageResult<TokenOwner> owner) {
         long nowMillis = nowMillis();
         if (hasInvalidCertificate(policy, nowMillis)) {
             return new Rejected<>(RejectionCause.CLIENT_CERTIFICATE_INVALID);
         }
-        return switch (RouteStage.route(snapshot(), policy, peerOf(source), source, request)) {
-            case Rejected(var cause, var routed, var _, var _) -> new Rejected<>(cause, routed);
+        return switch (RouteStage.route(snapshot(), policy, peerOf(source), source, request, owner)) {
+            case Rejected(var cause, var routed, var refused, var detail) ->
+                new Rejected<>(cause, routed, refused, detail);
             case Passed(var first) -> {
-                var result = checkAccess(first, token, nowMillis);
+                var result = checkAccess(first, tokenAt(first, token, owner), nowMillis);
                 if (first.target().fallback() != null && result instanceof Passed(var passed)) {
                     result = new Passed<>(applyFallback(passed, bound));
                 }
@@ -51,6 +77,25 @@ abstract class AccessStages {
                 yield isHttp ? TokenAuthenticationStage.checkHeaders(result) : result;
             }
         };
+    }
+
+    /// A stored token that has chosen its cluster is not hashed again. Any other route begins with the first value.
+    private static PresentedToken tokenAt(RoutedExchange routed, PresentedToken sent, StageResult<TokenOwner> owner) {
+        if (routed.isChosenByToken()) {
+            return owner instanceof Passed(var found) && found.token().jwt() == null
+                    ? new PresentedToken.Known(found.token())
+                    : sent;
+        }
+        if (routed.listener().table().tokenOwners() != null && sent instanceof PresentedToken.Value value) {
+            value.rewind();
+        }
+        return sent;
+    }
+
+    final StageResult<TokenOwner> ownerOfKnown(@Nullable Token token, ListenerPolicy policy, IpAddress source) {
+        return token == null
+                ? TokenOwner.MISSING
+                : TokenOwner.choose(TokenOwner.allOf(token, policy, snapshot()), policy, source, nowMillis());
     }
 
     final StageResult<AuthenticatedExchange> checkAccess(RoutedExchange routed, PresentedToken token, long now) {
@@ -68,6 +113,9 @@ abstract class AccessStages {
     abstract IpAddress peerOf(IpAddress source);
 
     abstract StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken token, long now);
+
+    /// Only for a listener with `cluster_of: token`.
+    abstract StageResult<TokenOwner> ownerOf(PresentedToken token, ListenerPolicy policy, IpAddress source);
 
     abstract AuthenticatedExchange applyFallback(AuthenticatedExchange exchange, @Nullable RoutedExchange bound);
 }

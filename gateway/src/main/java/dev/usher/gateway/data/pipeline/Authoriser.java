@@ -27,6 +27,7 @@ import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.policy.AclStage;
 import dev.usher.gateway.data.policy.RouteStage;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import dev.usher.gateway.data.policy.TokenOwner;
 import dev.usher.gateway.data.relay.http.exchange.RequestAuthoriser;
 import dev.usher.gateway.data.relay.http.message.AccessTokenExtractor;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
@@ -130,6 +131,36 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
             case PresentedToken.Value sent -> authenticateSent(routed, sent, now);
             case PresentedToken.Known(var known) -> TokenAuthenticationStage.authenticateAgain(routed, known, now);
         };
+    }
+
+    @Override
+    StageResult<TokenOwner> ownerOf(PresentedToken token, ListenerPolicy policy, IpAddress source) {
+        return switch (token) {
+            case PresentedToken.Value sent ->
+                sent.length() == 0 ? TokenOwner.MISSING : ownerOfSent(sent, policy, source);
+            case PresentedToken.Known(var known) -> ownerOfKnown(known, policy, source);
+        };
+    }
+
+    /// Stops at the first value that any cluster knows.
+    private StageResult<TokenOwner> ownerOfSent(PresentedToken.Value sent, ListenerPolicy policy, IpAddress source) {
+        var refusal = TokenOwner.UNKNOWN;
+        do {
+            var digest = state.tokenStage.digestOf(sent.bytes(), sent.start(), sent.length());
+            var owners = digest == null ? List.<TokenOwner>of() : TokenOwner.allOf(digest, policy, snapshot());
+            if (!owners.isEmpty()) {
+                return TokenOwner.choose(owners, policy, source, nowMillis());
+            }
+            if (ConnectionJwts.looksLikeJwt(sent.bytes(), sent.start(), sent.length())) {
+                jwts = jwts == null ? new ConnectionJwts(state) : jwts;
+                var ofJwt = jwts.ownerOf(sent, policy, source, nowMillis());
+                if (ofJwt instanceof Passed || jwts.needsCheck(ofJwt)) {
+                    return ofJwt;
+                }
+                refusal = TokenOwner.isNone(refusal) ? ofJwt : refusal;
+            }
+        } while (sent.advance());
+        return refusal;
     }
 
     /// Takes the first value that the cluster knows. A JWT that it does not admit may be meant for the Director.
@@ -245,7 +276,12 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
                 && (token.jwt() != null
                         || (cluster != null && !cluster.issuers().isEmpty()));
         var shown = keepsToken ? new PresentedToken.Known(token) : presented;
-        return switch (runStages(policy, source, request, shown, movable ? null : before)) {
+        var bound = movable ? null : before;
+        // It stays with the cluster of its token, so that a removed token ends it and leads it to no other route.
+        var result = token != null && cluster != null
+                ? runStages(policy, source, request, shown, bound, new Passed<>(new TokenOwner(cluster, token)))
+                : runStages(policy, source, request, shown, bound);
+        return switch (result) {
             case Passed(AuthenticatedExchange(var routed, var newToken, var unchecked)) ->
                 new Passed<>(new AuthenticatedExchange(routed, newToken == null ? token : newToken, unchecked));
             case Rejected(var cause, var routed, var _, var _)

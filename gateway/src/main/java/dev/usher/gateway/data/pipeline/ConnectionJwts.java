@@ -11,13 +11,21 @@ import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
+import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.loop.EventLoopState;
+import dev.usher.gateway.data.policy.TokenOwner;
+import dev.usher.gateway.data.relay.http.message.RpcStatus;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +44,9 @@ final class ConnectionJwts {
     private static final Refused UNCHECKED =
             new Refused(RejectionCause.JWT_UNCHECKED, "the JWT has not been checked yet");
 
+    private static final Refused NO_ISSUER = new Refused(
+            RejectionCause.TOKEN_UNKNOWN, "no cluster accepts the issuer, the audience and the subject of the JWT");
+
     private final EventLoopState state;
     private byte[] lastBytes = {};
     private @Nullable Token lastToken;
@@ -43,6 +54,11 @@ final class ConnectionJwts {
 
     /// The verdicts for which the request that is being authorised again has waited. Not all verdicts are cached.
     private Map<List<?>, JwtVerdict> awaited = Map.of();
+
+    private @Nullable Addressed lastAddressed;
+
+    /// The clusters of one snapshot that the claims of the last admitted JWT fit.
+    private record Addressed(long version, List<ClusterName> clusters) {}
 
     private record Unchecked(JwtVerifier.Question question, String text) {}
 
@@ -57,7 +73,7 @@ final class ConnectionJwts {
 
     StageResult<AuthenticatedExchange> authenticate(RoutedExchange routed, PresentedToken.Value sent, long nowMillis) {
         unchecked = null;
-        return switch (verdictOn(routed, sent)) {
+        return switch (verdictOn(routed.accessCluster(), routed.source(), sent)) {
             case Refused(var cause, var detail, var sender) ->
                 new StageResult.Rejected<>(cause, routed, sender, detail);
             case Admitted(var token) ->
@@ -65,6 +81,51 @@ final class ConnectionJwts {
                         ? new StageResult.Rejected<>(cause, routed, token, detail)
                         : new StageResult.Passed<>(new AuthenticatedExchange(routed, token));
         };
+    }
+
+    /// Only a right signature chooses a cluster. Any other JWT counts as unknown, so a forged one learns nothing.
+    StageResult<TokenOwner> ownerOf(
+            PresentedToken.Value sent, ListenerPolicy policy, IpAddress source, long nowMillis) {
+        unchecked = null;
+        var snapshot = state.clusters.appliedSnapshot();
+        var addressed = addressedBy(sent, snapshot);
+        var owners = new ArrayList<TokenOwner>(1);
+        var refusal = NO_ISSUER;
+        for (var name : addressed.clusters) {
+            var cluster = Objects.requireNonNull(snapshot.cluster(name));
+            switch (verdictOn(cluster, source, sent)) {
+                case Admitted(var token) -> {
+                    owners.add(new TokenOwner(cluster, token));
+                    lastAddressed = addressed;
+                }
+                case Refused refused
+                when unchecked != null -> {
+                    return new StageResult.Rejected<>(refused.cause(), null, null, refused.detail());
+                }
+                case Refused refused
+                when refused.sender() != null ->
+                    owners.add(new TokenOwner(cluster, Objects.requireNonNull(refused.sender())));
+                case Refused refused -> refusal = RpcStatus.mayRetry(refusal.cause()) ? refusal : refused;
+            }
+        }
+        if (!owners.isEmpty()) {
+            return TokenOwner.choose(owners, policy, source, nowMillis);
+        }
+        var cause = RpcStatus.mayRetry(refusal.cause()) ? refusal.cause() : RejectionCause.TOKEN_UNKNOWN;
+        return new StageResult.Rejected<>(cause, null, null, refusal.detail());
+    }
+
+    private Addressed addressedBy(PresentedToken.Value sent, ConfigurationSnapshot snapshot) {
+        if (lastAddressed != null && lastAddressed.version == snapshot.version() && isLast(sent)) {
+            return lastAddressed;
+        }
+        if (sent.length() > JwtVerifier.BYTES_MAX) {
+            return new Addressed(snapshot.version(), List.of());
+        }
+        var text = new String(sent.bytes(), sent.start(), sent.length(), StandardCharsets.ISO_8859_1);
+        return new Addressed(
+                snapshot.version(),
+                state.condition.jwtVerifier().clustersFor(snapshot.clusters().values(), text));
     }
 
     /// Whether `result`, the last one, refuses a JWT only because nobody has checked it yet.
@@ -97,8 +158,7 @@ final class ConnectionJwts {
                         }));
     }
 
-    private JwtVerdict verdictOn(RoutedExchange routed, PresentedToken.Value sent) {
-        var cluster = routed.accessCluster();
+    private JwtVerdict verdictOn(Cluster cluster, IpAddress source, PresentedToken.Value sent) {
         if (lastToken != null && isLast(sent) && JwtRules.judgeAgain(cluster, lastToken) instanceof Admitted still) {
             lastToken = still.token();
             return still;
@@ -109,13 +169,14 @@ final class ConnectionJwts {
         }
         var bytes = Arrays.copyOfRange(sent.bytes(), sent.start(), sent.start() + sent.length());
         var question =
-                new JwtVerifier.Question(cluster, TokenDigest.of(Sha256.create().digest(bytes)), routed.source());
+                new JwtVerifier.Question(cluster, TokenDigest.of(Sha256.create().digest(bytes)), source);
         var verdict = known(question);
         if (verdict == null) {
             unchecked = new Unchecked(question, new String(bytes, StandardCharsets.ISO_8859_1));
             return UNCHECKED;
         }
         if (verdict instanceof Admitted(var token)) {
+            lastAddressed = null;
             lastBytes = bytes;
             lastToken = token;
         }

@@ -4,6 +4,7 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.IngestProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -22,6 +23,7 @@ import dev.usher.gateway.core.explain.Explanation.DirectorVerdict;
 import dev.usher.gateway.core.explain.Explanation.StageVerdict;
 import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.TokenDigest;
+import dev.usher.gateway.core.snapshot.Cluster;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.director.ClusterRotationReader;
 import dev.usher.gateway.data.director.DirectorChoice;
@@ -43,10 +45,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,28 +141,26 @@ final class HypotheticalRun {
     private @Nullable RejectionCause authorise(RoutableRequest request) {
         requestRead = isHttp;
         var authoriser = new Authoriser(listener, state, null);
-        var result = authoriser.authorise(asked.source(), request, PresentedToken.Known.NONE);
-        Token token = null;
+        var token = choosingToken();
+        var result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         if (result instanceof StageResult.Rejected(var cause, var route, var _, var _)
-                && cause == RejectionCause.TOKEN_MISSING) {
+                && cause == RejectionCause.TOKEN_MISSING
+                && route != null) {
             // A token's name means something only in the cluster that asks for it.
             var sent = asked.token();
-            var ofJwt = sent == null
-                    ? null
-                    : JwtRules.judgeByName(Objects.requireNonNull(route).cluster(), sent.name());
+            var ofJwt = sent == null ? null : JwtRules.judgeByName(route.cluster(), sent.name());
             if (ofJwt instanceof JwtVerdict.Refused refused) {
                 routed = route;
                 return refuse(refused.cause(), refused.detail());
             }
-            token = ofJwt instanceof JwtVerdict.Admitted(var admitted)
-                    ? admitted
-                    : token(Objects.requireNonNull(route));
+            token = ofJwt instanceof JwtVerdict.Admitted(var admitted) ? admitted : token(route.cluster());
             result = authoriser.authorise(asked.source(), request, new PresentedToken.Known(token));
         }
         return switch (result) {
-            case StageResult.Rejected(var cause, var rejectedRoute, var _, var _) -> {
+            case StageResult.Rejected(var cause, var rejectedRoute, var _, var words) -> {
                 routed = rejectedRoute;
-                yield refuse(cause, problem(cause, token, authoriser));
+                yield refuse(
+                        cause, cause == RejectionCause.TOKEN_AMBIGUOUS ? words : problem(cause, token, authoriser));
             }
             case StageResult.Passed(var passed) -> {
                 routed = passed.routed();
@@ -169,13 +171,35 @@ final class HypotheticalRun {
         };
     }
 
+    /// The token of any cluster, for a listener with `cluster_of: token`; else null.
+    private @Nullable Token choosingToken() {
+        var sent = asked.token();
+        if (sent == null || !RoutingRule.matchTokens(settings.routes())) {
+            return null;
+        }
+        var found = new HashMap<Object, Token>();
+        for (var cluster : state.clusters.currentSnapshot().clusters().values()) {
+            if (JwtRules.judgeByName(cluster, sent.name()) instanceof JwtVerdict.Admitted(var jwt)) {
+                found.put(jwt.name(), jwt);
+            } else if (token(cluster) instanceof Token token && !token.digest().equals(UNKNOWN_DIGEST)) {
+                found.merge(
+                        token.digest(), token, BinaryOperator.maxBy(Comparator.comparingLong(Token::expiresAtMillis)));
+            }
+        }
+        if (found.size() > 1) {
+            throw new IllegalArgumentException("token: " + sent.name() + " is a name in " + found.size()
+                    + " clusters (expected: its id, from usher get tokens)");
+        }
+        return found.values().stream().findAny().orElse(new Token(sent.name(), UNKNOWN_DIGEST, 0, Set.of(), null));
+    }
+
     /// Null if none is sent.
-    private @Nullable Token token(RoutedExchange route) {
+    private @Nullable Token token(Cluster cluster) {
         var sent = asked.token();
         if (sent == null) {
             return null;
         }
-        var tokens = route.cluster().tokens();
+        var tokens = cluster.tokens();
         var digest = sent.digest();
         var found = digest == null
                 ? Stream.concat(tokens.tokens().stream(), tokens.revoked().tokens().stream())
@@ -213,7 +237,8 @@ final class HypotheticalRun {
 
     private @Nullable String tokenProblem(RejectionCause cause, Token token) {
         return switch (cause) {
-            case TOKEN_UNKNOWN -> "the cluster has no token " + token.name();
+            case TOKEN_UNKNOWN ->
+                (routed == null ? "no cluster has the token " : "the cluster has no token ") + token.name();
             case TOKEN_REVOKED -> "token " + token.name() + " was revoked";
             case TOKEN_EXPIRED ->
                 "token " + token.name() + " expired on " + Instant.ofEpochMilli(token.expiresAtMillis());

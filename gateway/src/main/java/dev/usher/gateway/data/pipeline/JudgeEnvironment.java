@@ -34,7 +34,7 @@ record JudgeEnvironment(
 
     static List<RoutingRule> routesOf(ListenerContext listener) {
         var policy = listener.policy();
-        return policy == null ? List.of() : policy.routes();
+        return policy == null ? List.of() : policy.table().written();
     }
 
     @Override

@@ -72,8 +72,9 @@ public final class OpenFileBudget {
 
     private int directorsMax(ListenerSettings settings) {
         var snapshot = shared.snapshots().current();
+        var policy = snapshot.listener(settings.name());
         int max = 1;
-        for (var route : RoutingRule.servicesOf(settings.routes())) {
+        for (var route : RoutingRule.servicesOf(policy == null ? settings.routes() : policy.routes())) {
             var cluster = snapshot.cluster(route.cluster());
             max = Math.max(max, cluster == null ? 0 : cluster.directors().size());
         }

@@ -1,6 +1,5 @@
 package dev.usher.gateway.data.pipeline;
 
-import dev.usher.gateway.core.config.cluster.IssuerSettings;
 import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
@@ -18,6 +17,7 @@ import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.count.RememberedSender;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
+import dev.usher.gateway.data.policy.TokenOwner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,12 +72,17 @@ final class RememberedRun extends AccessStages {
     private boolean needsJwtCheck(Rejected<?> rejected) {
         var routed = rejected.routed();
         var issuers = routed == null
-                ? List.<IssuerSettings>of()
+                ? snapshot.clusters().values().stream()
+                        .flatMap(each -> each.issuers().stream())
+                        .toList()
                 : routed.accessCluster().issuers();
         var token = sender.token();
         var jwt = token == null ? null : token.jwt();
         var unchecked = sender.unchecked();
-        return switch (rejected.cause()) {
+        // With `cluster_of`, a JWT that no cluster admits any more is unknown.
+        return switch (jwt != null && rejected.cause() == RejectionCause.TOKEN_UNKNOWN
+                ? RejectionCause.TOKEN_REVOKED
+                : rejected.cause()) {
             case JWT_LAPSED -> true;
             case TOKEN_UNKNOWN -> unchecked != null && unchecked.hasJwt() && !issuers.isEmpty();
             // A new issuer with other keys may admit it too.
@@ -97,6 +102,19 @@ final class RememberedRun extends AccessStages {
         return without instanceof Passed
                 ? without
                 : TokenAuthenticationStage.authenticateAgain(routed, tokenFor(routed), now);
+    }
+
+    @Override
+    StageResult<TokenOwner> ownerOf(PresentedToken none, ListenerPolicy listener, IpAddress source) {
+        var unchecked = sender.unchecked();
+        return unchecked == null
+                ? ownerOfKnown(sender.token(), listener, source)
+                : unchecked.digests().stream()
+                        .map(digest -> TokenOwner.choose(
+                                TokenOwner.allOf(digest, listener, snapshot), listener, source, nowMillis))
+                        .filter(owner -> !TokenOwner.isNone(owner))
+                        .findFirst()
+                        .orElse(TokenOwner.UNKNOWN);
     }
 
     private @Nullable Token tokenFor(RoutedExchange routed) {

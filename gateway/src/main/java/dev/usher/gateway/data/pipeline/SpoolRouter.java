@@ -55,6 +55,8 @@ final class SpoolRouter {
                         : new RoutedExchange(source, policy, source, cluster, rule.service(), i);
             }
         }
-        return current;
+        // The messages of a cluster that is gone, or not yet known, are not for a route that takes the rest.
+        boolean reassigned = current != null && current.target().clusterOf() != null;
+        return reassigned || !RouteQueue.isOfAnyCluster(policy, queue) ? current : null;
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -33,7 +34,6 @@ import io.netty.handler.ssl.SniCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +141,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
         mayBeCheck = false;
         if (result instanceof StageResult.Rejected(var cause, var routed, var _, var _)
                 && cause == RejectionCause.TOKEN_MISSING) {
-            awaitToken(Objects.requireNonNull(routed));
+            awaitToken(routed);
         } else {
             acceptOrReject(result);
         }
@@ -159,6 +159,9 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
         if (cause != RejectionCause.NO_ROUTE) {
             return authoriser.detail(cause);
         }
+        if (RoutingRule.matchDevices(settings.routes()) && serverName.name().isEmpty()) {
+            return "no Device with this address is assigned to a cluster of the routes";
+        }
         return serverName.name().isEmpty() ? "the client sent no server name" : "server name: " + serverName.name();
     }
 
@@ -169,8 +172,10 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
         route();
     }
 
-    private void awaitToken(RoutedExchange routed) {
-        var requirement = routed.listener().tokenRequirement();
+    /// @param routed null if the token is to choose the route
+    private void awaitToken(@Nullable RoutedExchange routed) {
+        var policy = routed == null ? admitted.listener().policy(state.clusters.appliedSnapshot()) : routed.listener();
+        var requirement = policy == null ? settings.tokenRequirement() : policy.tokenRequirement();
         if (requirement == TokenRequirement.AS_CLUSTER && !settings.protocol().carriesTokens()) {
             reject(
                     new StageResult.Rejected<>(RejectionCause.TOKEN_MISSING, routed),

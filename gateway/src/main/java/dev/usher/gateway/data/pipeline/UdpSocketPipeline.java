@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.foundation.time.Timers;
-import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
@@ -150,8 +149,8 @@ public final class UdpSocketPipeline implements RelayGroup, DatagramCallbacks {
     public @Nullable RejectionCause authorise(IpAddress source) {
         return switch (authoriser.authorise(source, ServerName.NONE, PresentedToken.Known.NONE)) {
             case StageResult.Rejected<AuthenticatedExchange> rejected -> {
-                boolean sameForAll = route != null
-                        && route.listener().routes().getFirst().match().equals(RouteMatch.ALL);
+                boolean sameForAll =
+                        route != null && route.listener().routes().getFirst().matchesEverything();
                 route = rejected.routed() == null && sameForAll ? route : rejected.routed();
                 yield rejected.cause();
             }

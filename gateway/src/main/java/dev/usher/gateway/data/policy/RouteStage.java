@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.policy;
 
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.IngestRequests;
@@ -19,7 +20,19 @@ import org.jspecify.annotations.Nullable;
 /// *Stateless.*
 public final class RouteStage {
 
+    private static final StageResult<RoutedExchange> NO_ROUTE = new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
+
     private RouteStage() {}
+
+    /// Routes a request without a token.
+    public static StageResult<RoutedExchange> route(
+            ConfigurationSnapshot snapshot,
+            ListenerPolicy listener,
+            IpAddress peer,
+            IpAddress source,
+            RoutableRequest request) {
+        return route(snapshot, listener, peer, source, request, TokenOwner.MISSING);
+    }
 
     /// Routes `request`.
     ///
@@ -31,14 +44,58 @@ public final class RouteStage {
             ListenerPolicy listener,
             IpAddress peer,
             IpAddress source,
-            RoutableRequest request) {
+            RoutableRequest request,
+            StageResult<TokenOwner> owner) {
         if (hasPathRoutes(listener) && request.pathHasParentSegment()) {
             return new StageResult.Rejected<>(RejectionCause.BAD_REQUEST);
         }
-        int index = firstMatch(listener, source, request);
-        if (index < 0) {
-            return new StageResult.Rejected<>(RejectionCause.NO_ROUTE);
+        var table = listener.table();
+        var unmatched = NO_ROUTE;
+        for (int i = 0, first = 0;
+                i < table.written().size();
+                first += table.widthOf(table.written().get(i++))) {
+            var route = table.written().get(i);
+            if (!sourceMatches(route.match(), listener, source) || !matches(route, request)) {
+                continue;
+            }
+            int position = positionOfCluster(route, listener, source, owner);
+            if (position >= 0) {
+                return take(first + position, snapshot, listener, peer, source, request);
+            }
+            if (route.clusterOf() == ClusterOf.TOKEN
+                    && owner instanceof StageResult.Rejected(var cause, var _, var token, var detail)) {
+                unmatched = new StageResult.Rejected<>(cause, null, token, detail);
+                if (!TokenOwner.isNone(owner)) {
+                    break;
+                }
+            } else if (table.lacksClusters()) {
+                unmatched = new StageResult.Rejected<>(RejectionCause.NOT_READY);
+            }
         }
+        return unmatched;
+    }
+
+    /// Which of the routes that a written one stands for is the sender's; -1 if none is.
+    private static int positionOfCluster(
+            RoutingRule route, ListenerPolicy listener, IpAddress source, StageResult<TokenOwner> owner) {
+        if (route.clusterOf() == null) {
+            return 0;
+        }
+        var ofToken =
+                owner instanceof StageResult.Passed(var found) ? found.cluster().name() : null;
+        var cluster = route.clusterOf() == ClusterOf.TOKEN
+                ? ofToken
+                : listener.deviceClusters().get(source);
+        return cluster == null ? -1 : listener.table().positions().getOrDefault(cluster, -1);
+    }
+
+    private static StageResult<RoutedExchange> take(
+            int index,
+            ConfigurationSnapshot snapshot,
+            ListenerPolicy listener,
+            IpAddress peer,
+            IpAddress source,
+            RoutableRequest request) {
         var route = listener.routes().get(index);
         var cluster = snapshot.cluster(route.cluster());
         if (cluster == null) {
@@ -55,25 +112,13 @@ public final class RouteStage {
     }
 
     private static boolean hasPathRoutes(ListenerPolicy listener) {
-        var routes = listener.routes();
+        var routes = listener.table().written();
         for (int i = 0; i < routes.size(); i++) {
             if (routes.get(i).match().pathPrefix() != null) {
                 return true;
             }
         }
         return false;
-    }
-
-    /// -1 if none matches.
-    private static int firstMatch(ListenerPolicy listener, IpAddress source, RoutableRequest request) {
-        var routes = listener.routes();
-        for (int i = 0; i < routes.size(); i++) {
-            var route = routes.get(i);
-            if (sourceMatches(route.match(), listener, source) && matches(route, request)) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     private static boolean matches(RoutingRule route, RoutableRequest request) {

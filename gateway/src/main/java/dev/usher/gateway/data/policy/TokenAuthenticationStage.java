@@ -95,7 +95,7 @@ public final class TokenAuthenticationStage {
             boolean revoked = routed.accessCluster().tokens().revoked().find(token.digest()) != null;
             return revoked ? RejectionCause.TOKEN_REVOKED : RejectionCause.TOKEN_EXPIRED;
         }
-        return inScope(token, routed) ? null : RejectionCause.TOKEN_SCOPE;
+        return token.isInScope(routed.listener().name(), routed.source()) ? null : RejectionCause.TOKEN_SCOPE;
     }
 
     /// Rejects an HTTP request that cannot get all headers of its service, or its path prefix. One that needs no token
@@ -144,11 +144,12 @@ public final class TokenAuthenticationStage {
         if (routed.tokenWaived()) {
             return false;
         }
-        return switch (routed.listener().tokenRequirement()) {
-            case REQUIRED, FIRST_LINE -> true;
-            case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
-            case AS_CLUSTER -> routed.accessCluster().tokensRequired();
-        };
+        return routed.isChosenByToken()
+                || switch (routed.listener().tokenRequirement()) {
+                    case REQUIRED, FIRST_LINE -> true;
+                    case NOT_REQUIRED, CLIENT_CERTIFICATE -> false;
+                    case AS_CLUSTER -> routed.accessCluster().tokensRequired();
+                };
     }
 
     private static @Nullable Token findByDigest(RoutedExchange routed, TokenDigest digest) {
@@ -187,12 +188,5 @@ public final class TokenAuthenticationStage {
                 (long) LONG_VIEW.get(digest, 8),
                 (long) LONG_VIEW.get(digest, 16),
                 (long) LONG_VIEW.get(digest, 24));
-    }
-
-    private static boolean inScope(Token token, RoutedExchange routed) {
-        var listeners = token.listeners();
-        var sources = token.sources();
-        return (listeners.isEmpty() || listeners.contains(routed.listener().name()))
-                && (sources == null || sources.contains(routed.source()));
     }
 }

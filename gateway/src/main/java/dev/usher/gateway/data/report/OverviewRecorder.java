@@ -209,7 +209,9 @@ public final class OverviewRecorder implements GatewayOverview {
         var reached = new LinkedHashSet<ClusterName>();
         for (var listener : listening.values()) {
             var policy = listener.policy();
-            var routes = policy == null ? listener.settings().routes() : policy.routes();
+            var routes = policy == null
+                    ? listener.settings().withRoutesFor(List.of()).routes()
+                    : policy.routes();
             recorders
                     .computeIfAbsent(listener.name, _ -> new ListenerRecorder(listener))
                     .configure(listener.unit(), routes);

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.server;
 
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.setting.SettingsWriter;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
@@ -29,7 +30,7 @@ final class ListenerStatusReader {
         var settings = listener.settings();
         var meters = listener.meters;
         var policy = listener.policy(snapshot);
-        var routes = policy == null ? settings.routes() : policy.routes();
+        var routes = policy == null ? settings.withRoutesFor(List.of()).routes() : policy.routes();
         var ledger = listener.unit() == TrafficUnit.MESSAGES ? meters.messages().balance() : null;
         return new ListenerStatus(
                 listener.name,
@@ -55,7 +56,7 @@ final class ListenerStatusReader {
         var fallback = rule.target().fallback();
         var copy = rule.target().copyTo();
         return new ListenerStatus.Route(
-                conditions(rule.match()),
+                conditions(rule),
                 target(rule.target().first(), snapshot),
                 fallback == null ? null : target(fallback, snapshot),
                 copy == null ? null : target(copy.to(), snapshot),
@@ -68,9 +69,9 @@ final class ListenerStatusReader {
     }
 
     /// Leaves out the values of headers, which may be credentials.
-    private static List<String> conditions(RouteMatch match) {
+    private static List<String> conditions(RoutingRule rule) {
         var conditions = new ArrayList<String>();
-        SettingsWriter.IN_FORCE.write(RouteMatch.KEYS, match).forEach((key, value) -> {
+        SettingsWriter.IN_FORCE.write(RouteMatch.KEYS, rule.match()).forEach((key, value) -> {
             Collection<?> values = switch (value) {
                 case null -> List.of();
                 case Map<?, ?> headers -> headers.keySet();
@@ -85,6 +86,9 @@ final class ListenerStatusReader {
                         .collect(Collectors.joining(", ", key + ": ", more)));
             }
         });
+        if (rule.clusterOf() == ClusterOf.TOKEN) {
+            conditions.add("a token of " + rule.cluster());
+        }
         return List.copyOf(conditions);
     }
 

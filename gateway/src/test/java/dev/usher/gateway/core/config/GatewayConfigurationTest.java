@@ -203,7 +203,7 @@ class GatewayConfigurationTest {
                     address: 127.0.0.1:8080   | address: 127.0.0.1:8480        | 4:14: listeners[0].address: 127.0.0.1:8480 (expected: a free address; admin has 127.0.0.1:8480)
                     cluster: local, service   | cluster: lokal, service        | 6:23: listeners[0].target.cluster: lokal (expected: the name of a cluster in this file)
                     service: http}            | service: grpc}                 | 6:39: listeners[0].target.service: grpc (expected: a service of every Director of cluster local; d1 does not have it; the services are [http])
-                    service: http}            | header: a, service: http}      | 6:30: listeners[0].target.header: unknown key (expected: cluster, service, fallback, copy_to)
+                    service: http}            | header: a, service: http}      | 6:30: listeners[0].target.header: unknown key (expected: cluster, cluster_of, service, fallback, copy_to)
                     address: 127.0.0.1:8480   | address: 0.0.0.0:8480          | 7:18: admin.address: 0.0.0.0:8480 (expected: a loopback address, or a tls section)
                     address: 127.0.0.1:8480   | sessions: {idle: 13h}          | 7:26: admin.sessions.idle: 13h (expected: at most absolute, 12h)
                     port: 8081                | port: 70000                    | 10:11: clusters[0].port: 70000 (expected: 1..65534)

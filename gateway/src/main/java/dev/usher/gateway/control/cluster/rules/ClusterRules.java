@@ -125,8 +125,7 @@ public final class ClusterRules {
         for (var listener : context.declared().listenerSettings()) {
             if (settings.access().tokens().enabled()
                     && listener.cannotMeetClusterTokens()
-                    && listener.routes().stream()
-                            .anyMatch(route -> route.cluster().equals(settings.name()))) {
+                    && listener.routes().stream().anyMatch(route -> route.leadsTo(settings.name()))) {
                 violations.addWarning(
                         "access.tokens.enabled",
                         Code.DEVICES_REFUSED,

@@ -3,6 +3,7 @@ package dev.usher.gateway.control.cluster.rules;
 import dev.usher.gateway.control.change.RuleViolation.Code;
 import dev.usher.gateway.control.change.RuleViolationCollector;
 import dev.usher.gateway.control.store.DeviceRow;
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import java.util.Objects;
@@ -59,7 +60,7 @@ public final class DeviceRules {
         return violations.hasNoErrors() ? after : null;
     }
 
-    /// Only a route with `device_cluster` makes traffic follow an assignment. Other gateways may have other routes.
+    /// Only `cluster_of` and `device_cluster` make traffic follow an assignment. Other gateways may have other routes.
     private static void warnIfTrafficStays(
             ValidationContext context, DeviceRow before, DeviceRow after, RuleViolationCollector violations) {
         var cluster = after.cluster() == null ? before.cluster() : after.cluster();
@@ -68,7 +69,8 @@ public final class DeviceRules {
         }
         boolean routed = context.declared().listenerSettings().stream()
                 .flatMap(listener -> listener.routes().stream())
-                .anyMatch(route -> cluster.equals(route.match().deviceCluster()));
+                .anyMatch(route -> route.clusterOf() == ClusterOf.DEVICE
+                        || cluster.equals(route.match().deviceCluster()));
         if (!routed || after.address() == null) {
             var reason = routed
                     ? "a Device without an address matches no route"

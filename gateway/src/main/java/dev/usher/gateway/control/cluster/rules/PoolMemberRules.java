@@ -171,7 +171,13 @@ final class PoolMemberRules implements MemberRules {
                 .flatMap(listener -> RoutingRule.servicesOf(listener.routes()).stream())
                 .filter(route -> route.cluster().equals(pool.name()))
                 .map(ServiceTarget::service);
-        return PoolKeys.onlyService(section, Stream.concat(PoolKeys.servicesOf(pool.directors()).stream(), routed));
+        var ofAnyCluster = context.declared().listenerSettings().stream()
+                .flatMap(listener -> listener.routes().stream())
+                .filter(route -> route.clusterOf() != null)
+                .map(RoutingRule::service)
+                .toList();
+        return PoolKeys.onlyService(
+                section, Stream.concat(PoolKeys.servicesOf(pool.directors()).stream(), routed), ofAnyCluster);
     }
 
     private static ClusterSettings withSettingsOfUrls(

@@ -205,6 +205,10 @@ public record ClusterSettings(
         }
     }
 
+    public static List<ClusterName> namesOf(Collection<ClusterSettings> clusters) {
+        return clusters.stream().map(ClusterSettings::name).toList();
+    }
+
     /// Adds a mistake when a Director lacks `service`.
     public void checkService(ConfigSection section, String key, ServiceName service) {
         var undiscovered = undiscoveredService(service);

@@ -166,6 +166,25 @@ public record IssuerSettings(
         return keys.entries(this).equals(keys.entries(other));
     }
 
+    /// Whether a JWT with a single audience can fit both.
+    public boolean overlaps(IssuerSettings other) {
+        return issuer.equals(other.issuer)
+                && (!audienceClaim.equals(other.audienceClaim) || audience.equals(other.audience))
+                && (!subjectClaim.equals(other.subjectClaim)
+                        || subjects.stream()
+                                .anyMatch(one -> other.subjects.stream().anyMatch(two -> overlap(one, two))));
+    }
+
+    /// If both patterns have a star, only their beginnings and their ends can differ.
+    private static boolean overlap(String one, String two) {
+        if (!one.contains("*") || !two.contains("*")) {
+            return matches(one, two) || matches(two, one);
+        }
+        int head = Math.min(one.indexOf('*'), two.indexOf('*'));
+        int tail = Math.min(one.length() - one.lastIndexOf('*'), two.length() - two.lastIndexOf('*')) - 1;
+        return one.startsWith(two.substring(0, head)) && one.endsWith(two.substring(two.length() - tail));
+    }
+
     /// Not by a regular expression, which could take very long with several stars.
     private static boolean matches(String pattern, String subject) {
         var parts = pattern.split("\\*", -1);

@@ -94,7 +94,8 @@ public final class PoolKeys implements ClusterTypeKeys {
         var routed = ConfigUniquenessChecker.of(pool).serviceReferences().stream()
                 .filter(each -> each.cluster().equals(name))
                 .map(ConfigUniquenessChecker.ServiceReference::service);
-        return onlyService(pool.source(), routed);
+        return onlyService(
+                pool.source(), routed, ConfigUniquenessChecker.of(pool).servicesOfAnyCluster());
     }
 
     static boolean isValidSize(int count) {
@@ -122,8 +123,9 @@ public final class PoolKeys implements ClusterTypeKeys {
     }
 
     /// The service of Directors in the short form: the one that `health` names, or else the first of those `inUse`, or
-    /// else one that has settings.
-    public static ServiceName onlyService(ConfigSection pool, Stream<ServiceName> inUse) {
+    /// else one that has settings, or else the first of those that targets with `cluster_of` name.
+    public static ServiceName onlyService(
+            ConfigSection pool, Stream<ServiceName> inUse, List<ServiceName> ofAnyCluster) {
         var names = new ArrayList<@Nullable ServiceName>();
         pool.revisit("health", health -> names.add(health.optional("service", NameSyntax.EXPECTED, ServiceName::new)));
         inUse.forEach(names::add);
@@ -133,6 +135,7 @@ public final class PoolKeys implements ClusterTypeKeys {
                         .filter(NameSyntax::isValid)
                         .map(ServiceName::new)
                         .forEach(names::add));
+        names.addAll(ofAnyCluster);
         return names.stream().filter(Objects::nonNull).findFirst().orElse(ServiceName.DEFAULT);
     }
 

@@ -19,8 +19,10 @@ import dev.usher.gateway.core.config.listener.ProxyProtocolSettings.Send;
 import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
 import dev.usher.gateway.core.config.shared.IpRangeListReader;
 import dev.usher.gateway.core.config.shared.SettingSyntax;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpRange;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -82,6 +84,18 @@ public record ListenerSettings(
     /// The settings of a listener that is known to relay TCP.
     public TcpListenerSettings tcp() {
         return (TcpListenerSettings) protocol;
+    }
+
+    /// With one route for each of `clusters` in place of each route with `cluster_of`.
+    public ListenerSettings withRoutesFor(Collection<ClusterName> clusters) {
+        var all = routes.stream().flatMap(route -> route.forClusters(clusters)).toList();
+        return new ListenerSettings(
+                name, protocol, address, tls, trustedProxies, tokenRequirement, all, limits, timeouts);
+    }
+
+    /// What holds at one of its routes.
+    public TokenRequirement tokenRequirementAt(RoutingRule route) {
+        return route.clusterOf() == ClusterOf.TOKEN ? TokenRequirement.REQUIRED : tokenRequirement;
     }
 
     /// What a running listener with these settings needs to have `next`.

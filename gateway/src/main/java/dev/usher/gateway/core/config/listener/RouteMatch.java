@@ -144,6 +144,10 @@ public record RouteMatch(
         this(host, pathPrefix, List.of(), headers, List.of(), null, null);
     }
 
+    RouteMatch withDeviceCluster(ClusterName cluster) {
+        return new RouteMatch(host, pathPrefix, ingest, headers, methods, source, cluster);
+    }
+
     /// Whether there are paths that do not match.
     public boolean limitsPath() {
         return !ingest.isEmpty() || (pathPrefix != null && !pathPrefix.equals("/"));

@@ -3,22 +3,34 @@ package dev.usher.gateway.core.config.listener;
 import dev.usher.foundation.setting.Keys;
 import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
+import dev.usher.gateway.core.config.shared.ConfigUniquenessChecker;
+import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.ServiceName;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Where the traffic of a route goes.
 ///
-/// @param first its cluster also decides who may send
-/// @param fallback gets the traffic while `first` has no Director; null for none
+/// @param cluster also decides who may send; null for a target with `clusterOf`, until [#forCluster] gives it one
+/// @param clusterOf null if the file names the cluster
+/// @param fallback gets the traffic while `cluster` has no Director; null for none
 /// @param copyTo null for no copy
 public record RouteTarget(
-        ServiceTarget first,
+        @Nullable ClusterName cluster,
+        @Nullable ClusterOf clusterOf,
+        ServiceName service,
         @Nullable ServiceTarget fallback,
         @Nullable CopyTarget copyTo) {
     static final Section<RouteTarget> KEYS = Section.of(
                     RouteTarget.class,
-                    Keys.flat("first", ServiceTarget.KEYS),
+                    ServiceTarget.CLUSTER.defaultNote("this or `cluster_of`"),
+                    Keys.choice("cluster_of", ClusterOf.class)
+                            .defaultNote("this or `cluster`")
+                            .doc(
+                                    "The cluster is that of the sender's token or JWT, or the one to which its Device is assigned."
+                                            + " The route does not match a sender without a cluster. `device` needs a store."),
+                    ServiceTarget.SERVICE,
                     Keys.optionalSection("fallback", ServiceTarget.KEYS)
                             .doc(
                                     "Another cluster or pool, which gets the traffic while the first has no Director, and"
@@ -26,21 +38,58 @@ public record RouteTarget(
                     Keys.optionalSection("copy_to", CopyTarget.KEYS)
                             .doc(
                                     "Another cluster or pool, which gets a copy of framed syslog, of datagrams, and of requests up to 1 MiB without their credentials. Its answers are discarded."))
+            .checkKeys(RouteTarget::checkKeys)
             .check(RouteTarget::check);
 
-    /// All services that may get the traffic.
+    public RouteTarget(ServiceTarget first, @Nullable ServiceTarget fallback, @Nullable CopyTarget copyTo) {
+        this(first.cluster(), null, first.service(), fallback, copyTo);
+    }
+
+    /// Only for a target that has its cluster, as all in a snapshot do.
+    public ServiceTarget first() {
+        return new ServiceTarget(Objects.requireNonNull(cluster), service);
+    }
+
+    /// For the senders of `chosen`. A cluster is not its own fallback, and gets no copy of its own traffic.
+    RouteTarget forCluster(ClusterName chosen) {
+        return new RouteTarget(
+                chosen,
+                clusterOf,
+                service,
+                new ServiceTarget(chosen, service).equals(fallback) ? null : fallback,
+                copyTo != null && copyTo.to().cluster().equals(chosen) ? null : copyTo);
+    }
+
+    /// All services that it names.
     public Stream<ServiceTarget> services() {
-        return Stream.of(first, fallback, copyTo == null ? null : copyTo.to()).filter(Objects::nonNull);
+        return Stream.of(cluster == null ? null : first(), fallback, copyTo == null ? null : copyTo.to())
+                .filter(Objects::nonNull);
+    }
+
+    private static void checkKeys(Values values) {
+        values.source().rejectUnsupported("director");
+        if (!values.has("cluster_of")) {
+            if (!values.has("cluster")) {
+                values.mistake("cluster", "missing (expected: the name of a cluster, or cluster_of: token or device)");
+            }
+        } else if (values.has("cluster")) {
+            values.mistake("cluster_of", "cluster and cluster_of (expected: only one of them)");
+        }
     }
 
     private void check(Values values) {
-        if (copyTo != null && copyTo.to().cluster().equals(first.cluster())) {
+        if (cluster == null) {
+            ConfigUniquenessChecker.of(values).servicesOfAnyCluster().add(service);
+            return;
+        }
+        ConfigUniquenessChecker.of(values).referTo(values.source(), cluster, service);
+        if (copyTo != null && copyTo.to().cluster().equals(cluster)) {
             values.mistake(
                     "copy_to",
                     copyTo.to()
                             + " (expected: another cluster than that of the target, whose limits a copy would use up)");
         }
-        if (first.equals(fallback)) {
+        if (first().equals(fallback)) {
             values.mistake("fallback", fallback + " (expected: another cluster or service than that of the target)");
         }
     }

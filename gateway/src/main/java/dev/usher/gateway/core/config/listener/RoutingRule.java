@@ -12,8 +12,10 @@ import dev.usher.foundation.setting.Section;
 import dev.usher.foundation.setting.Values;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One entry of a listener's routing table: leads the requests that it matches to a cluster's service.
@@ -45,6 +47,7 @@ public record RoutingRule(
                             .doc("Directors get the path without `match.path_prefix`, which then matches only whole"
                                     + " segments. The path of a gRPC call stays as it is."))
             .check(RoutingRule::checkWaiver)
+            .check(RoutingRule::checkClusterOf)
             .check(RoutingRule::checkStrippedPrefix);
 
     static final Key<List<RoutingRule>> ROUTES =
@@ -92,22 +95,63 @@ public record RoutingRule(
                 : theirs.startsWith(prefix);
     }
 
+    /// Only for a route that has its cluster, as all in a snapshot do.
     public ClusterName cluster() {
-        return target.first().cluster();
+        return Objects.requireNonNull(target.cluster());
     }
 
     public ServiceName service() {
-        return target.first().service();
+        return target.service();
     }
 
-    /// All services that may get traffic by `routes`.
+    public @Nullable ClusterOf clusterOf() {
+        return target.clusterOf();
+    }
+
+    /// The routes that this one stands for: itself, or with `cluster_of` one for each of `clusters`.
+    public Stream<RoutingRule> forClusters(Collection<ClusterName> clusters) {
+        return target.cluster() != null
+                ? Stream.of(this)
+                : clusters.stream()
+                        .map(cluster -> new RoutingRule(
+                                clusterOf() == ClusterOf.DEVICE ? match.withDeviceCluster(cluster) : match,
+                                target.forCluster(cluster),
+                                token,
+                                stripsPrefix));
+    }
+
+    /// Whether the allow-list and the tokens of `cluster` can decide on its senders.
+    public boolean leadsTo(ClusterName cluster) {
+        return target.cluster() == null || cluster.equals(target.cluster());
+    }
+
+    public boolean matchesEverything() {
+        return match.equals(RouteMatch.ALL) && clusterOf() == null;
+    }
+
+    /// All services that `routes` name.
     public static List<ServiceTarget> servicesOf(List<RoutingRule> routes) {
         return routes.stream().flatMap(route -> route.target.services()).toList();
     }
 
     /// Whether any of `routes` asks to which cluster a Device is assigned.
     public static boolean matchDevices(List<RoutingRule> routes) {
-        return routes.stream().anyMatch(route -> route.match.deviceCluster() != null);
+        return routes.stream()
+                .anyMatch(route -> route.match.deviceCluster() != null || route.clusterOf() == ClusterOf.DEVICE);
+    }
+
+    /// Whether any of `routes` asks to which cluster a token belongs.
+    public static boolean matchTokens(List<RoutingRule> routes) {
+        return routes.stream().anyMatch(route -> route.clusterOf() == ClusterOf.TOKEN);
+    }
+
+    private void checkClusterOf(Values values) {
+        if (clusterOf() == ClusterOf.TOKEN && token != null) {
+            values.mistake("token", "not_required (expected: a target with a cluster, as cluster_of needs the token)");
+        }
+        if (clusterOf() == ClusterOf.DEVICE && match.deviceCluster() != null) {
+            values.mistake("match", "device_cluster and cluster_of: device (expected: only one of them)");
+        }
     }
 
     private void checkWaiver(Values values) {
@@ -145,7 +189,7 @@ public record RoutingRule(
             listener.mistake("target", "missing (expected: {cluster, service}, or routes)");
         }
         for (var index = 0; index < routes.size() - 1; index++) {
-            if (routes.get(index).match.equals(RouteMatch.ALL)) {
+            if (routes.get(index).matchesEverything()) {
                 listener.warning(
                         "routes", "the routes after routes[" + index + "] are never used, as it matches every request");
                 break;

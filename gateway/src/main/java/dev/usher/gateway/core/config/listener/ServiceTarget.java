@@ -11,14 +11,13 @@ import dev.usher.gateway.core.model.ServiceName;
 /// One service of one cluster.
 public record ServiceTarget(ClusterName cluster, ServiceName service) {
     static final Key<ClusterName> CLUSTER = Keys.value("cluster", NameSyntax.EXPECTED, ClusterName::new)
-            .required()
             .doc("A cluster of this file or, with a store, one that is created by the console, the"
                     + " command line or the API. That one need not exist yet.");
     static final Key<ServiceName> SERVICE = Keys.value("service", NameSyntax.EXPECTED, ServiceName::new)
             .orElse(ServiceName.DEFAULT)
             .doc("A service that all Directors of the cluster have. A pool of `host:port` entries needs none,"
                     + " unless another target names one.");
-    static final Section<ServiceTarget> KEYS = Section.of(ServiceTarget.class, CLUSTER, SERVICE)
+    static final Section<ServiceTarget> KEYS = Section.of(ServiceTarget.class, CLUSTER.required(), SERVICE)
             .checkKeys(values -> values.source().rejectUnsupported("director"))
             .check((target, values) ->
                     ConfigUniquenessChecker.of(values).referTo(values.source(), target.cluster, target.service));

@@ -34,6 +34,7 @@ public final class ConfigUniquenessChecker {
     private final Set<ClusterName> clusterNames = new HashSet<>();
     private final Set<ListenerName> listenerNames = new HashSet<>();
     private final List<ServiceReference> serviceReferences = new ArrayList<>();
+    private final List<ServiceName> servicesOfAnyCluster = new ArrayList<>();
 
     /// The checker of the file that `values` are read from.
     public static ConfigUniquenessChecker of(Values values) {
@@ -103,6 +104,11 @@ public final class ConfigUniquenessChecker {
 
     public List<ServiceReference> serviceReferences() {
         return serviceReferences;
+    }
+
+    /// Those of the targets with `cluster_of`, which add theirs here.
+    public List<ServiceName> servicesOfAnyCluster() {
+        return servicesOfAnyCluster;
     }
 
     public boolean isDeclared(ClusterName name) {

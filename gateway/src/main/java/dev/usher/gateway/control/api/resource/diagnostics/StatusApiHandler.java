@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,10 @@ public record StatusApiHandler(
         for (var check : dependencies.readinessChecks()) {
             checks.put(check.name(), check.condition().getAsBoolean());
         }
-        var listeners = dependencies.declarations().get().listenerSettings();
+        var served = new TreeSet<>(dependencies.snapshots().current().clusters().keySet());
+        var listeners = dependencies.declarations().get().listenerSettings().stream()
+                .map(each -> each.withRoutesFor(served))
+                .toList();
         var conditions = view.conditions();
         var attention = new Attention(
                 user.hasPermission(Permission.CLUSTER_READ) ? needingAttention(conditions.clusters()) : null,

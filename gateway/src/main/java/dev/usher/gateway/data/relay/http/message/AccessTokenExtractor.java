@@ -99,6 +99,13 @@ public final class AccessTokenExtractor implements PresentedToken.Value {
         return length > 0;
     }
 
+    @Override
+    public void rewind() {
+        if (searched != null) {
+            find(searched, listenersHeader);
+        }
+    }
+
     private void search(HttpHead head, @Nullable Place after) {
         length = 0;
         place = null;

@@ -31,6 +31,10 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
             problem(RejectionCause.TOKEN_UNKNOWN, 401, "The access token is unknown."),
             problem(RejectionCause.TOKEN_EXPIRED, 401, "The access token has expired."),
             problem(RejectionCause.TOKEN_REVOKED, 401, "The access token was revoked."),
+            problem(
+                    RejectionCause.TOKEN_AMBIGUOUS,
+                    401,
+                    "The access token is ambiguous: more than one cluster accepts it."),
             problem(RejectionCause.ACL_DENIED, 403, "The source address is not on the allow-list."),
             problem(
                     RejectionCause.TOKEN_SCOPE,

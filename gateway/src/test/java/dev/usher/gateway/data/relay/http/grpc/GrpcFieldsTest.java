@@ -31,6 +31,7 @@ class GrpcFieldsTest {
             RejectionCause.TOKEN_UNKNOWN,
             RejectionCause.TOKEN_EXPIRED,
             RejectionCause.TOKEN_REVOKED,
+            RejectionCause.TOKEN_AMBIGUOUS,
             RejectionCause.TOKEN_SCOPE,
             RejectionCause.JWT_TOO_LARGE,
             RejectionCause.JWT_MALFORMED,
