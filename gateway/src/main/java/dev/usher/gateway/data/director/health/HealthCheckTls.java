@@ -9,10 +9,15 @@ import dev.usher.foundation.probe.ProbeTls;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import java.io.IOException;
 import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +32,7 @@ final class HealthCheckTls implements ProbeTls {
     private final DirectorTls tls;
     private final @Nullable X509ExtendedKeyManager clientCertificate;
     private @Nullable SSLContext context;
+    private @Nullable String clientAlias;
 
     /// @param clientCertificate for Directors that ask for a certificate; null for none
     HealthCheckTls(DirectorTls tls, @Nullable X509ExtendedKeyManager clientCertificate) {
@@ -50,13 +56,32 @@ final class HealthCheckTls implements ProbeTls {
         return socket;
     }
 
-    /// Created for the first check: most objects are only compared with the one in use.
+    /// Created for the first check: most objects are only compared with the one in use. A new one ends the
+    /// sessions when the gateway's certificate is renewed or the Director's expires.
     private synchronized SSLContext context() {
-        if (context == null) {
+        var alias = clientCertificate == null ? null : clientCertificate.chooseClientAlias(new String[0], null, null);
+        if (context == null
+                || !Objects.equals(alias, clientAlias)
+                || hasExpiredPeer(context.getClientSessionContext())) {
+            clientAlias = alias;
             context = JdkTls.context(clientCertificate, tls.trustManager());
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
         }
         return context;
+    }
+
+    private static boolean hasExpiredPeer(SSLSessionContext sessions) {
+        try {
+            for (var id : Collections.list(sessions.getIds())) {
+                var session = sessions.getSession(id);
+                if (session != null) {
+                    ((X509Certificate) session.getPeerCertificates()[0]).checkValidity();
+                }
+            }
+            return false;
+        } catch (CertificateException | SSLPeerUnverifiedException _) {
+            return true;
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.usher.gateway.core.config.cluster.ServiceSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.net.ReloadableClientCertificate;
+import dev.usher.gateway.testkit.ConnectionFaults;
 import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TlsHandshakeServer;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class HealthCheckTlsIT {
 
     private final TestCertificates authority = new TestCertificates();
     private final TestCertificates.IssuedCertificate gateway;
-    private final X509ExtendedKeyManager clientCertificate;
+    private final ReloadableClientCertificate clientCertificate;
 
     private final Path folder;
 
@@ -89,6 +90,33 @@ class HealthCheckTlsIT {
     void withoutAClientCertificateTheDirectorRejectsTheGateway() throws Exception {
         try (var director = director(NAME)) {
             assertThatThrownBy(() -> connect(director, tls(NAME, null), "h2")).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void aSessionEndsWithTheRenewalOfTheClientCertificate() throws Exception {
+        try (var director = director(NAME)) {
+            var tls = tls(NAME, clientCertificate);
+            connect(director, tls, "h2");
+            director.next();
+            var renewed = authority.issue(folder, "gateway", "gateway-2");
+            clientCertificate.reload();
+            connect(director, tls, "h2");
+
+            assertThat(director.next().client()).isEqualTo(renewed.leaf());
+        }
+    }
+
+    @Test
+    void aSessionEndsWithTheCertificateOfTheDirector() throws Exception {
+        var end = InstantSource.system().instant().plusSeconds(5);
+        try (var director = new TlsHandshakeServer(authority, authority.issue(folder, "director", "EC", end, NAME))) {
+            var tls = tls(NAME, clientCertificate);
+            connect(director, tls, "h2");
+            ConnectionFaults.await(
+                    "it has expired", () -> InstantSource.system().instant().isAfter(end));
+
+            assertThatThrownBy(() -> connect(director, tls, "h2")).isInstanceOf(SSLException.class);
         }
     }
 
