@@ -25,7 +25,6 @@ public final class CommandSocket implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(CommandSocket.class.getName());
     private static final int CONNECTIONS_MAX = 16;
-    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ACCEPT_PAUSE = Duration.ofSeconds(1);
 
     private final Path path;
@@ -106,7 +105,8 @@ public final class CommandSocket implements AutoCloseable {
 
     private void serve(CommandConnection connection) {
         try (connection) {
-            var request = connection.receive(COMMAND_TIMEOUT);
+            // A new process connects early in its start, which takes long on a busy machine.
+            var request = connection.receive(SocketHandover.START_TIMEOUT);
             var command = String.valueOf(request.getValue("command"));
             switch (command) {
                 case "status" -> connection.send(status.toJson());

@@ -172,15 +172,19 @@ public final class SocketHandover {
             sender.connect(new DomainSocketAddress(receiver));
             connection.send(offer(descriptors.size()));
             for (int descriptor : descriptors) {
-                expect("socket", connection.receive(CommandSocketClient.ANSWER_TIMEOUT));
+                expect("socket", connection.receive(START_TIMEOUT));
                 send(sender, descriptor);
                 connection.send(new JsonObject());
             }
         } catch (IOException problem) {
-            connection.send(JsonObject.of(
-                    "error",
-                    "the running gateway cannot send its sockets to " + receiver + ": " + problem.getMessage()
-                            + " (expected: a new process of the same user)"));
+            try {
+                connection.send(JsonObject.of(
+                        "error",
+                        "the running gateway cannot send its sockets to " + receiver + ": " + problem.getMessage()
+                                + " (expected: a new process of the same user)"));
+            } catch (IOException closed) {
+                problem.addSuppressed(closed);
+            }
             throw problem;
         } finally {
             sender.close();
