@@ -135,7 +135,8 @@ public final class KeyFile {
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException
                     ? passwordProblem()
-                    : new KeyStoreException("unknown format, or damaged (expected: PEM or PKCS #12)");
+                    : new KeyStoreException(
+                            "unknown format, or damaged (expected: PEM or PKCS #12; openssl pkey converts a key)");
         }
         if (entries.size() != 1) {
             throw new KeyStoreException(

@@ -30,7 +30,9 @@ public record ValidityPeriod(Instant notBefore, Instant notAfter) {
 
     /// What to say of a certificate outside this period.
     public String asProblem() {
-        return "valid from " + notBefore + " to " + notAfter + " (expected: valid now)";
+        return notAfter.isBefore(notBefore)
+                ? "expired on " + notAfter + " (expected: valid now)"
+                : "valid from " + notBefore + " to " + notAfter + " (expected: valid now)";
     }
 
     /// Whether less than a quarter of the lifetime and less than three weeks are left; also true after the end. ACME

@@ -90,7 +90,9 @@ record ControlHttpServer(ControlChannelSettings settings, Credentials credential
             var reloaded =
                     server.updateSSLOptions(options(settings, credentials).getSslOptions(), true);
             reloaded.await(RELOAD_MAX_SECONDS, TimeUnit.SECONDS);
-        } catch (RuntimeException | TimeoutException problem) {
+        } catch (TimeoutException late) {
+            throw new IOException("the server is busy, and takes them at a later try", late);
+        } catch (RuntimeException problem) {
             throw new IOException(settings.tls().certificate() + " (" + problem.getMessage() + ")", problem);
         }
     }

@@ -1,9 +1,8 @@
 package dev.usher.gateway.core.config;
 
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
-import dev.usher.gateway.core.config.listener.HttpListenerSettings;
-
 import dev.usher.gateway.core.config.listener.ClusterOf;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
 import dev.usher.gateway.core.config.listener.RoutingRule;

@@ -45,6 +45,26 @@ public final class CertificateWarnings {
         return warnings;
     }
 
+    /// What `renewed` lacks of the certificate that it replaces. Either may be meant, so neither stops the renewal.
+    static List<String> ofRenewal(CertificateWithKey before, CertificateWithKey renewed) {
+        var warnings = new ArrayList<String>();
+        var file = renewed.served().file();
+        if (before.intermediate() != null && renewed.chain().size() == 1) {
+            warnings.add(
+                    file
+                            + ": no longer has its intermediate, without which peers may reject it (expected: the whole chain, as in fullchain.pem)");
+        }
+        var names = renewed.served().names();
+        var lost = before.served().names().stream()
+                .filter(name -> !names.contains(name) && !names.contains(name.replaceFirst("^[^.]*", "*")))
+                .toList();
+        if (!lost.isEmpty()) {
+            warnings.add(
+                    file + ": no longer names " + lost + ", but " + names + " (expected: all names that peers use)");
+        }
+        return warnings;
+    }
+
     private static boolean allows(X509Certificate certificate, Side side) {
         try {
             var usages = certificate.getExtendedKeyUsage();

@@ -132,6 +132,8 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         var refusals = ValidCertificates.among(uses(), now).refusals(next.uses(), now);
         use(next.without(refusals, previous.files(), now));
         previous.release();
+        var renewed = loaded().files().certificates().iterator();
+        previous.files().certificates().forEach(each -> warn(CertificateWarnings.ofRenewal(each, renewed.next())));
         return refusals;
     }
 

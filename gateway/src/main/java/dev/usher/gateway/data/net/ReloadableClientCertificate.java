@@ -75,6 +75,7 @@ public final class ReloadableClientCertificate extends X509ExtendedKeyManager im
         var next = CertificateWithKey.load(settings, now);
         CertificateLoadException.throwIfAny(
                 ValidCertificates.among(uses(), now).refusals(List.of(next.use(true)), now));
+        ReloadableCertificates.warn(CertificateWarnings.ofRenewal(current.certificate, next));
         reloads++;
         previous = current;
         current = new LoadedCertificate("client-" + reloads, next);

@@ -171,7 +171,8 @@ class OpensslFilesIT {
     @Test
     void pkcs12MustBeWholeAndHaveAKey() {
         assertThatThrownBy(() -> load(directory.resolve("cut.p12")))
-                .hasMessageEndingWith("unknown format, or damaged (expected: PEM or PKCS #12)");
+                .hasMessageEndingWith(
+                        "unknown format, or damaged (expected: PEM or PKCS #12; openssl pkey converts a key)");
         assertThatThrownBy(() -> load(directory.resolve("keyless")))
                 .hasMessageContaining("0 encrypted keys with a certificate");
     }

@@ -50,7 +50,9 @@ class ClusterOfTokenIT {
                 assertThat(outcome(client, "for-director\r\nX-API-Key: of-" + name))
                         .isEqualTo(name);
             }
-            assertThat(director.received().toString()).contains("for-director").doesNotContain("Bearer of-", "Key: of-", "eyJ");
+            assertThat(director.received().toString())
+                    .contains("for-director")
+                    .doesNotContain("Bearer of-", "Key: of-", "eyJ");
         }
     }
 

@@ -88,7 +88,9 @@ public final class AdminServer {
             // Forced, as Vert.x would ignore a second attempt with equal options.
             var reloaded = admin.updateSSLOptions(options(binding).getSslOptions(), true);
             reloaded.await(RELOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        } catch (RuntimeException | TimeoutException failure) {
+        } catch (TimeoutException late) {
+            throw new IOException("the server is busy, and takes them at a later try", late);
+        } catch (RuntimeException failure) {
             throw new IOException(String.valueOf(failure.getMessage()), failure);
         }
     }

@@ -1,0 +1,37 @@
+package dev.usher.gateway.data.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.gateway.control.channel.CapturedWarnings;
+import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
+import dev.usher.gateway.testkit.TestCertificates;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RenewalWarningsTest {
+    @Test
+    void aRenewalIsToldWhatItHasLost(@TempDir Path folder) throws Exception {
+        var issuer = new TestCertificates("issuer", new TestCertificates(), TestCertificates.NOT_AFTER);
+        var first = issuer.issue(folder, "gateway", "a.example.com", "b.example.org");
+        TestCertificates.write(first.certificate(), TestCertificates.pem(first.leaf()) + issuer.caPem());
+        var settings = new ListenerTlsSettings(
+                List.of(new CertificateFileSettings(first.certificate(), first.key())),
+                ListenerTlsSettings.MinVersion.TLS_1_2);
+        try (var certificates = ReloadableCertificates.open(settings, InstantSource.system());
+                var warnings = CapturedWarnings.about(folder.toString(), ReloadableCertificates.class.getName())) {
+            certificates.reload();
+            assertThat(warnings.lines()).isEmpty();
+
+            var renewed = issuer.issue(folder, "gateway", "*.example.com");
+            TestCertificates.write(renewed.certificate(), TestCertificates.pem(renewed.leaf()));
+            certificates.reload();
+
+            assertThat(warnings.lines().toString())
+                    .contains("no longer has its intermediate", "no longer names [b.example.org]");
+        }
+    }
+}
