@@ -9,12 +9,12 @@ RUN apt-get update -q && apt-get install -y -q --no-install-recommends libstdc++
 RUN set -eu; mkdir /image; cd /image; \
     mkdir -p etc/usher tmp usr/bin usr/lib usr/lib64 var/lib/dpkg/status.d var/lib/usher; \
     ln -s usr/bin usr/lib usr/lib64 .; \
-    programs="bash cat chmod chown env grep head ls mkdir mv od openssl readlink rm sed setsid sh sleep timeout touch tr"; \
+    programs="bash cat chmod chown env grep head ls mkdir mv od openssl readlink renice rm sed setsid sh sleep timeout touch tr"; \
     for program in $programs; do cp -L "/bin/$program" usr/bin 2>/dev/null || cp -L "/usr/bin/$program" usr/bin; done; \
     libraries=$(dpkg -L libc6 libgcc-s1 libstdc++6 zlib1g | grep -E '/lib(dl|gcc_s|m|pthread|rt|stdc..|z)\.so\.[0-9]$'); \
     cp -L --parents $(ldd usr/bin/* | grep -oE '[[:space:]]/[^ ]+' | sort -u) $libraries /usr/lib/os-release .; \
     cp -r --parents /usr/lib/locale/C.utf8 .; \
-    for package in base-files bash coreutils dash grep libacl1 libc-bin libc6 libgcc-s1 libpcre2-8-0 libselinux1 libattr1 \
+    for package in base-files bash bsdutils coreutils dash grep libacl1 libc-bin libc6 libgcc-s1 libpcre2-8-0 libselinux1 libattr1 \
       libssl3 libstdc++6 libtinfo6 openssl sed util-linux zlib1g; do \
       dpkg -s $package >var/lib/dpkg/status.d/$package; cp -L --parents /usr/share/doc/$package/copyright .; \
     done; \
@@ -32,7 +32,7 @@ COPY runtime /usr/lib/usher/runtime
 COPY native /usr/lib/usher/native
 COPY bin /usr/lib/usher/bin
 COPY app /usr/lib/usher/app
-COPY cache/usher-services.aot /usr/lib/usher/cache/
+COPY cache/usher-services.aot cache/usher-sidecar.aot /usr/lib/usher/cache/
 COPY LICENSE sbom.cdx.json /usr/lib/usher/
 
 ARG VERSION=unknown

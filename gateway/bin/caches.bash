@@ -6,16 +6,27 @@
 # An empty file means that training failed on this machine and is not repeated.
 trained() { [[ -e $1 && ! $jar -nt $1 ]]; }
 
-# Trains the cache of the gateway and the sidecar, and deletes those for other versions of Java.
+services_trained() { trained "$cache" && trained "$sidecar_cache"; }
+
+# Trains the caches of the gateway and the sidecar, and deletes those for other versions of Java.
 train_services() {
-  if trained "$cache" || [[ ! -w ${cache%/*} ]]; then return; fi
-  say "preparing a cache that makes later starts fast; this happens once and takes about half a minute"
+  local file
+  if services_trained || [[ ! -w ${cache%/*} ]]; then return; fi
+  say "preparing caches that make later starts fast; this happens once and takes about half a minute"
   rm -rf "${cache%/*}"/usher-*.aot*
-  "$jdk/bin/java" "@$bin/jvm.options" "${tree_flags[@]}" -Dio.netty.leakDetection.level=disabled -Xmx256m -XX:AOTCacheOutput="$cache.new" \
-    -XX:TieredStopAtLevel=2 -cp "$jar" dev.usher.gateway.app.Usher rehearse "$cache.site" >"$cache.log" 2>&1 9<&- || true
+  # The pipe stays open until the process of the sidecars has written its cache too.
+  "$jdk/bin/java" "@$bin/jvm.options" "${tree_flags[@]}" -Dio.netty.leakDetection.level=disabled -Xmx256m \
+    -XX:AOTCacheOutput="$cache.new" -Dusher.sidecar.cache="$sidecar_cache.new" -XX:TieredStopAtLevel=2 \
+    -cp "$jar" dev.usher.gateway.app.Usher rehearse "$cache.site" 2>&1 9<&- | cat >"$cache.log" 9<&- || true
   rm -rf "$cache.site"
-  rewrite_in_small_pieces "$cache.new"
-  if [[ -s $cache.new ]]; then mv -f "$cache.new" "$cache"; else touch "$cache"; fi
+  if [[ ! -s $cache.new || ! -s $sidecar_cache.new ]] || ! grep -q 'the training is complete' "$cache.log"; then
+    say "the training ended early, so starts take more time and memory; see $cache.log"
+    say "to repeat it, delete $cache and run: usher prepare"
+  fi
+  for file in "$cache" "$sidecar_cache"; do
+    rewrite_in_small_pieces "$file.new"
+    if [[ -s $file.new ]]; then mv -f "$file.new" "$file"; else touch "$file"; fi
+  done
 }
 
 # Linux caches a file in pieces as large as the writes that made it, up to 2 MiB, and maps and reclaims only whole pieces.

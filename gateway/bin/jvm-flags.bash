@@ -50,6 +50,8 @@ compiler_flags() {
   for flag in FreqInlineSize=100 InlineSmallCode=1000 Tier2ProfileDelayFactor=10; do
     operator_sets "-XX:${flag%=*}=" || flags+=("-XX:$flag")
   done
+  # A compiler thread that started later would inherit the priority of whichever compiler started it.
+  operator_sets UseDynamicNumberOfCompilerThreads || flags+=(-XX:-UseDynamicNumberOfCompilerThreads)
 }
 
 gateway_flags() {
@@ -66,11 +68,14 @@ gateway_flags() {
     fi
   fi
   operator_sets "$collector|$first_heap" || flags+=(-XX:NewSize=32m)
+  # A full collection would otherwise enlarge the young generation, and could not shrink the heap below a 64th of the memory.
+  # Unlike -Xms, a percentage fits every largest heap.
+  operator_sets "$collector|$first_heap|-XX:NewRatio=" || flags+=(-XX:MaxNewSize=32m -XX:InitialRAMPercentage=0)
 }
 
 sidecar_flags() {
   flags+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=32m -Xss512k)
-  operator_sets "$collector|$first_heap" || flags+=(-Xms16m -Xmn8m)
+  operator_sets "$collector|$first_heap" || flags+=(-Xms16m -Xmn4m)
   operator_sets "$collector|$first_heap|$largest_heap" || flags+=(-Xmx48m)
 }
 
@@ -92,8 +97,7 @@ compile_little=(
 
 # Small processes compile with C1 only and have small heaps. The gateway limits its first young generation:
 # Java sizes it by the machine's memory and soon touches all of it (100 MiB on a machine with 24 GiB), even when idle.
-# Only the two services use the large cache: it saves a third to a half of their CPU time at start, but a short command would lose
-# more by linking the whole cache than it gains.
+# The gateway, the sidecar and short commands each have a cache of their own, since Java links all classes of a cache.
 #
 # ArchiveRelocationMode=0 maps the cache at its preferred address. By default Java maps it at a random address and so modifies
 # nearly all of its pages, 60 MiB that processes cannot share; with it a sidecar needs 27 MiB less. If the address is taken, Java
@@ -103,6 +107,8 @@ role_flags() {
     gateway | sidecar)
       flags=(-XX:+UnlockDiagnosticVMOptions)
       "$1_flags"
+      # glibc keeps what the compilers and TLS have freed. With another C library, Java would warn of the flag.
+      if [[ $OSTYPE == linux-gnu* ]] && ! operator_sets -XX:TrimNativeHeapInterval=; then flags+=(-XX:TrimNativeHeapInterval=5000); fi
       if operator_sets "$collector"; then flags+=(-XX:-UseSerialGC); fi
       ;;
     director) flags=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=16m -Xms12m -Xmn4m -Xmx64m) ;;
@@ -117,6 +123,8 @@ role_flags() {
   if [[ $1 == command ]]; then
     command_options
     cache=$command_cache
+  elif [[ $1 == sidecar ]]; then
+    cache=$sidecar_cache
   fi
   if [[ $1 == gateway || $1 == sidecar || $1 == command ]] && trained "$cache" && [[ -s $cache ]]; then
     flags+=(-XX:AOTCache="$cache" -Xlog:aot=off -Xlog:cds=off)

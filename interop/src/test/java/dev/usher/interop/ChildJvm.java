@@ -31,7 +31,7 @@ public final class ChildJvm implements AutoCloseable {
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
         if (arguments.stream().anyMatch(argument -> argument.contains("usher.jar"))) {
-            command.addAll(AotCacheFlags.ifTrained());
+            command.addAll(AotCacheFlags.ifTrained(arguments.contains("sidecar")));
         }
         command.addAll(arguments);
         this.log = log;

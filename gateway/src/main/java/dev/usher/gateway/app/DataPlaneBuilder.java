@@ -1,5 +1,7 @@
 package dev.usher.gateway.app;
 
+import dev.usher.gateway.app.process.CompilerPriority;
+import dev.usher.gateway.app.process.FullCollections;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.CertificateReloader;
@@ -96,6 +98,8 @@ final class DataPlaneBuilder {
                 eventLoops);
         builtDataPlane.complete(dataPlane);
         dataPlane.startLimits(timers);
+        FullCollections.start(timers, dataPlane::takeShortestFillNanos);
+        timers.after(CompilerPriority.START_TIME, CompilerPriority::restore);
 
         var listeners = new DataPlaneListeners(
                 context.configuration().listeners(),

@@ -26,6 +26,7 @@ import dev.usher.gateway.app.command.StoreExportCommand;
 import dev.usher.gateway.app.command.TokenCommand;
 import dev.usher.gateway.app.command.ValidateCommand;
 import dev.usher.gateway.app.command.VersionCommand;
+import dev.usher.gateway.app.process.CompilerPriority;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
@@ -70,6 +71,7 @@ public final class Usher extends BaseCommand.Group {
             ProcessOutput.install();
         }
         if (verb.equals("gateway")) {
+            CompilerPriority.lower();
             MemoryBudget.ofThisProcess().limitNetty();
         }
         ProcessOutput.exit(execute(systemContext(), arguments));

@@ -3,7 +3,9 @@ package dev.usher.gateway.estate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.testkit.JavaProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,15 +33,40 @@ class JvmFlagsIT {
     void choosesCollectorAndHeap(String verb, String variable, String collector, long heapMib) throws IOException {
         try (var process = new LauncherCopy(folder)
                 .start(variable + " -XX:FreqInlineSize=77 -XX:+PrintFlagsFinal", verb, "--help")) {
-            Eventually.holds(
-                    "Java has printed its flags",
-                    ReplaceableGateway.LIMIT,
-                    () -> !process.alive() || process.output().contains("ZeroTLAB"));
-
-            assertThat(process.output().replaceAll(" +", " "))
+            assertThat(finalFlags(process))
                     .contains(" Use" + collector + "GC = true", " MaxHeapSize = " + (heapMib << 20))
                     .contains(" FreqInlineSize = 77")
                     .doesNotContain("[warning][gc");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:MaxRAM=16g, MaxNewSize = 33554432",
+        "-Xmx48m, MaxHeapSize = 50331648",
+        "-Xms200m, InitialHeapSize = 209715200",
+        "-Xmn100m, MaxNewSize = 104857600",
+        "-Xmx400m -XX:NewRatio=3, MaxNewSize = 104857600",
+        "-XX:TrimNativeHeapInterval=0, TrimNativeHeapInterval = 0"
+    })
+    void aGatewayKeepsItsHeapSmallUnlessTheOperatorSizesIt(String flags, String expected) throws IOException {
+        try (var process = new LauncherCopy(folder)
+                .start("JDK_JAVA_OPTIONS=" + flags + " -XX:+PrintFlagsFinal", "gateway", "--help")) {
+            assertThat(finalFlags(process)).contains(" " + expected + " ").doesNotContain("[warning][gc");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aTrainingThatEndsEarlyIsReported() throws IOException {
+        var launcher = new LauncherCopy(folder);
+        var jar = folder.resolve("gateway/target/usher.jar");
+        Files.delete(jar);
+        Files.writeString(jar, "damaged");
+
+        try (var prepare = launcher.start("JAVA_TOOL_OPTIONS=", "prepare")) {
+            assertThat(prepare.exitCode(120)).isZero();
+            assertThat(prepare.output()).contains("the training ended early", ".aot.log");
         }
     }
 
@@ -68,5 +95,13 @@ class JvmFlagsIT {
                         });
             }
         }
+    }
+
+    private static String finalFlags(JavaProcess process) {
+        Eventually.holds(
+                "Java has printed its flags",
+                ReplaceableGateway.LIMIT,
+                () -> !process.alive() || process.output().contains("ZeroTLAB"));
+        return process.output().replaceAll(" +", " ");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.AotCacheFlags;
 import dev.usher.foundation.time.Eventually;
+import dev.usher.membership.app.SidecarMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +74,8 @@ public final class JavaProcess implements AutoCloseable {
         var classPath = System.getProperty("java.class.path");
         var jar = Path.of("target", "usher.jar").toAbsolutePath().toString();
         if (classPath.contains(jar)) {
-            command.addAll(AotCacheFlags.ifTrained());
+            command.addAll(AotCacheFlags.ifTrained(
+                    main == SidecarMain.class || List.of(arguments).contains("sidecar")));
             classPath = jar + File.pathSeparator + classPath;
         }
         command.addAll(List.of("-cp", classPath));

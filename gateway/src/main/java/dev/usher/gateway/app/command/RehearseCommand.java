@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rehearse",
         hidden = true,
-        description = "Runs a quickstart in one process to train Java's startup cache, then exits.")
+        description = "Runs a quickstart to train Java's startup caches, then exits.")
 public final class RehearseCommand extends BaseCommand {
     @Parameters(paramLabel = "DIR", description = "Directory for its files.")
     private Path folder = Path.of("");

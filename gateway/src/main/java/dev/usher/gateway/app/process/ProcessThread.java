@@ -11,11 +11,12 @@ import java.util.List;
 ///
 /// @param runnable whether it runs or waits for a processor
 /// @param policy as in `sched(7)`
-public record ProcessThread(String id, String name, boolean runnable, int policy) {
+public record ProcessThread(String id, String name, boolean runnable, int nice, int policy) {
 
     /// In a `stat` file, counted from the end of the name.
     private static final int STATE_FIELD = 1;
 
+    private static final int NICE_FIELD = 17;
     private static final int POLICY_FIELD = 39;
 
     /// Empty on other systems.
@@ -47,10 +48,15 @@ public record ProcessThread(String id, String name, boolean runnable, int policy
                 stat.substring(0, stat.indexOf(' ')),
                 stat.substring(stat.indexOf('(') + 1, nameEnd),
                 fields[STATE_FIELD].equals("R"),
+                Integer.parseInt(fields[NICE_FIELD]),
                 Integer.parseInt(fields[POLICY_FIELD]));
     }
 
     public boolean isCompiler() {
         return name.contains(" CompilerThre");
+    }
+
+    boolean isOptimisingCompiler() {
+        return isCompiler() && name.startsWith("C2");
     }
 }

@@ -37,6 +37,9 @@ final class RosterClients implements AutoCloseable {
     /// At least 10 s, in which most splits end by a merge.
     private static final int SEARCHES_BEFORE_REPLACEMENT = 3;
 
+    /// Keeps Hazelcast out of the start-up cache, where it would take the memory of gateways without sidecars too.
+    private static final boolean TRAINING = Boolean.getBoolean("usher.training");
+
     private final @Nullable SidecarMeshNode mesh;
     private final Ticker ticker;
     private final Runnable onEvent;
@@ -67,6 +70,9 @@ final class RosterClients implements AutoCloseable {
 
     /// Opens the clients that `next` needs, and closes those that it no longer needs. Called before each reading.
     void reconcile(RosterWatchTarget next) throws InterruptedException {
+        if (TRAINING) {
+            return;
+        }
         if (!next.sidecars().equals(target.sidecars())) {
             finder = new SidecarFinder(next.cluster().value(), next.sidecars(), mesh, ticker);
         }

@@ -16,6 +16,7 @@ public final class DatagramCounters {
 
     public final AtomicLong receiveBufferAskedBytes = new AtomicLong();
     public final AtomicLong receiveBufferGrantedBytes = new AtomicLong();
+    public final ReceiveBufferFill receiveBufferFill = new ReceiveBufferFill();
 
     public final LongAdder sessions = new LongAdder();
     /// Sessions that went on with another socket after they had left a Director.

@@ -98,6 +98,18 @@ public final class DataPlane {
         this.trafficRecorder = new TrafficHistoryRecorder(shared.snapshots(), shared.directorStates(), shared.ticker());
     }
 
+    /// The least time in which a UDP socket got half a buffer of datagrams, since the last call.
+    public long takeShortestFillNanos() {
+        long shortest = Long.MAX_VALUE;
+        for (var listener : listeners.values()) {
+            var udp = listener.meters.datagrams;
+            if (udp != null) {
+                shortest = Math.min(shortest, udp.receiveBufferFill.takeShortestNanos());
+            }
+        }
+        return shortest;
+    }
+
     /// Starts what watches for overload and cleans up the rate limits. Both may take a while, so `timers` must not be
     /// those of an event loop.
     public void startLimits(Timers timers) {

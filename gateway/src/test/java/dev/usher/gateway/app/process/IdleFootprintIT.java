@@ -20,9 +20,9 @@ class IdleFootprintIT {
 
     private static final String OPTIONAL_LIBRARIES = "com.hazelcast|org.(flywaydb|bouncycastle|sqlite|postgresql)";
 
-    /// Java links all classes of an AOT cache, used or not, so only Bouncy Castle stays out with the cache.
+    /// Java links all classes of an AOT cache, used or not, so those of the store come with the cache.
     @ParameterizedTest
-    @CsvSource({"off, " + OPTIONAL_LIBRARIES, "auto, org.bouncycastle"})
+    @CsvSource({"off, " + OPTIONAL_LIBRARIES, "auto, org.bouncycastle|com.hazelcast.internal"})
     void librariesThatTheFileDoesNotNeedAreNotRead(String cacheMode, String packages, @TempDir Path folder)
             throws IOException {
         var ports = new LocalPorts();

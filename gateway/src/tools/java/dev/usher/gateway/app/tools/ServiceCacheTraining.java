@@ -17,11 +17,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/// Trains Java's AOT cache, which makes later starts fast: runs a whole quickstart, traffic of each protocol and
-/// a command in this one process.
+/// Trains the gateway's AOT cache, which makes later starts fast: runs traffic of each protocol, a quickstart and
+/// a command in this process. The quickstart's sidecars run in [SidecarCacheTraining].
 ///
-/// Java writes the cache when the process exits. The launcher runs `usher rehearse` once after a
-/// build. Code that does not run within the time limit is only missing from the cache.
+/// Java writes the cache when the process exits. The launcher runs `usher rehearse` once after a build.
 ///
 /// @param folder for its files
 public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
@@ -32,13 +31,13 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
 
     private static final Duration DELIVERY_TIME = Duration.ofSeconds(20);
 
-    private static final int ATTEMPTS_MAX = 200;
+    private static final int ATTEMPTS_MAX = 1200;
     private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(100);
 
     @Override
     public Integer call() throws Exception {
         var directory = QuickstartDirectory.open(folder);
-        // First, since the quickstart would take the processors, and its sidecars would fill the cache meanwhile.
+        // First, since the quickstart would take the processors.
         relayTraffic(folder);
         // So they stay below the ports that Linux gives to outgoing connections, from 32768 on.
         var ports = IntStream.iterate(10_000, offset -> offset + 100)
@@ -47,14 +46,29 @@ public record ServiceCacheTraining(Path folder) implements Callable<Integer> {
                 .filter(candidate -> candidate.firstPortInUse() == null)
                 .findFirst()
                 .orElseThrow();
-        var provisioner = new QuickstartProvisioner(
-                ports, directory, number -> runInThread(QuickstartProcessDefinition.sidecar(directory, number)));
-        QuickstartProcessDefinition.gatewayAndDirectors(ports, directory).forEach(ServiceCacheTraining::runInThread);
-        for (int attempt = 0; attempt < ATTEMPTS_MAX && !provisioner.advance(); attempt++) {
-            Thread.sleep(ATTEMPT_PAUSE);
+        System.setProperty("usher.training", "true");
+        var configured = SidecarProgress.watch("CONFIGURE to .*: DONE");
+        try (var sidecars = SidecarCacheTraining.launch()) {
+            var provisioner = new QuickstartProvisioner(
+                    ports, directory, number -> sidecars.start(QuickstartProcessDefinition.sidecar(directory, number)));
+            QuickstartProcessDefinition.gatewayAndDirectors(ports, directory)
+                    .forEach(ServiceCacheTraining::runInThread);
+            if (awaitDirectors(provisioner) && configured.await()) {
+                sidecars.formCluster();
+            }
         }
         Usher.main(new String[] {"validate", directory.gatewayConfigFile().toString()});
         return 0;
+    }
+
+    private static boolean awaitDirectors(QuickstartProvisioner provisioner) throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            if (provisioner.advance()) {
+                return true;
+            }
+            Thread.sleep(ATTEMPT_PAUSE);
+        }
+        return false;
     }
 
     private static void relayTraffic(Path folder) throws Exception {

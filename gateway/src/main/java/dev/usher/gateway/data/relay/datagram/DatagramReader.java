@@ -39,6 +39,10 @@ final class DatagramReader {
         return current.setIndex(0, length);
     }
 
+    int length(int index) {
+        return vector.receivedBytes(index);
+    }
+
     /// The addresses of a datagram that a listening socket received.
     ///
     /// @param withPort false to treat all ports of a source as one

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.FlowProtocol;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings.SessionMode;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.data.count.ReceiveBufferFill;
 import dev.usher.gateway.data.delivery.BacklogGauge;
 import dev.usher.gateway.data.delivery.DirectorSelector;
 import dev.usher.gateway.data.delivery.replay.Replay;
@@ -55,7 +56,9 @@ public final class DatagramRelay {
     }
 
     public void start() throws IOException {
-        listener = new ListeningSocket(context, this::readRound);
+        var fill = context.counters.receiveBufferFill.ofSocket(
+                context.socket.grantedReceiveBufferBytes(), context.loop.ticker.nanos());
+        listener = new ListeningSocket(context, () -> readRound(fill));
         listener.start();
     }
 
@@ -67,13 +70,15 @@ public final class DatagramRelay {
                 backlogs -> new ReplaySessions(context.forReplay(backlogs), files, reader.queue));
     }
 
-    private int readRound() {
+    private int readRound(ReceiveBufferFill.SocketFill fill) {
+        long nowNanos = context.loop.nowNanos();
         context.findTaps();
         int total = 0;
         int count;
         do {
             count = Math.max(0, context.reader.read(context.socket));
             for (int i = 0; i < count; i++) {
+                fill.onDatagram(context.reader.length(i), nowNanos);
                 onDatagram(i, null);
             }
             total += count;

@@ -1,0 +1,116 @@
+package dev.usher.gateway.app.process;
+
+import dev.usher.foundation.time.Timers;
+import dev.usher.gateway.core.memory.HeapBurst;
+import java.lang.System.Logger.Level;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+
+/// Requests a full collection when the old generation has doubled since the last one. The serial collector would
+/// instead enlarge it up to the largest heap, with what closed connections have left there, and no flag changes that.
+///
+/// The process stands still meanwhile. Senders by TCP wait and health checks excuse it, but the kernel drops
+/// datagrams that do not fit. So a collection is put off while those of the last minute would not have fitted.
+/// *Confined to one thread.*
+public final class FullCollections {
+
+    private static final System.Logger LOG = System.getLogger(FullCollections.class.getName());
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final long BYTES_MIN = 64 << 20;
+    private static final int PAUSE_NANOS_PER_BYTE = 3;
+    private static final int CHECKS_REMEMBERED = 60;
+
+    /// At first, nothing is known of the datagrams, and those that arrived during the start fill the buffers.
+    private static final int CHECKS_OF_START = 10;
+
+    private final OldGeneration old;
+    private final LongSupplier shortestFillNanos;
+    private final long[] fillNanos = new long[CHECKS_REMEMBERED];
+    private long checks;
+    private boolean justCollected;
+
+    /// 0 unless a collection is put off. It does not grow meanwhile, as garbage adds little to a pause.
+    private long expectedPauseNanos;
+
+    interface OldGeneration {
+        long initialBytes();
+
+        long usedBytes();
+
+        long bytesAfterLastCollection();
+
+        void collect();
+    }
+
+    FullCollections(OldGeneration old, LongSupplier shortestFillNanos) {
+        this.old = old;
+        this.shortestFillNanos = shortestFillNanos;
+        Arrays.fill(fillNanos, Long.MAX_VALUE);
+    }
+
+    /// Does nothing with another collector than the serial one.
+    ///
+    /// @param shortestFillNanos the least time in which a UDP socket got half a buffer, since the last call
+    public static void start(Timers timers, LongSupplier shortestFillNanos) {
+        for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            if (pool.getName().equals("Tenured Gen")) {
+                timers.every(CHECK_INTERVAL, new FullCollections(new TenuredPool(pool), shortestFillNanos)::check);
+            }
+        }
+    }
+
+    void check() {
+        long latestNanos = shortestFillNanos.getAsLong();
+        // What has queued up during a collection is read at once, and is no burst of the senders.
+        fillNanos[(int) (checks++ % CHECKS_REMEMBERED)] = justCollected ? Long.MAX_VALUE : latestNanos;
+        justCollected = false;
+        if (checks <= CHECKS_OF_START || !isDue()) {
+            expectedPauseNanos = 0;
+            return;
+        }
+        long pauseNanos = expectedPauseNanos > 0 ? expectedPauseNanos : PAUSE_NANOS_PER_BYTE * old.usedBytes();
+        if (Arrays.stream(fillNanos).allMatch(nanos -> nanos > pauseNanos)) {
+            old.collect();
+            justCollected = true;
+            expectedPauseNanos = 0;
+        } else if (expectedPauseNanos == 0) {
+            expectedPauseNanos = pauseNanos;
+            LOG.log(
+                    Level.INFO,
+                    "a garbage collection is put off, as its pause could cost datagrams; to save memory, raise"
+                            + " receive_buffer and net.core.rmem_max");
+        }
+    }
+
+    /// An operator who sets `-Xms` wants that much to be used.
+    private boolean isDue() {
+        long limit = Math.max(Math.max(BYTES_MIN, old.initialBytes()), 2 * old.bytesAfterLastCollection());
+        return old.usedBytes() > limit;
+    }
+
+    private record TenuredPool(MemoryPoolMXBean pool) implements OldGeneration {
+        @Override
+        public long initialBytes() {
+            return pool.getUsage().getInit();
+        }
+
+        /// A [HeapBurst] ends with a collection of its own.
+        @Override
+        public long usedBytes() {
+            return HeapBurst.isRunning() ? 0 : pool.getUsage().getUsed();
+        }
+
+        @Override
+        public long bytesAfterLastCollection() {
+            return pool.getCollectionUsage().getUsed();
+        }
+
+        @Override
+        public void collect() {
+            ManagementFactory.getMemoryMXBean().gc();
+        }
+    }
+}
