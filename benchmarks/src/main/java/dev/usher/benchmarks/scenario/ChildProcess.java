@@ -127,6 +127,12 @@ final class ChildProcess implements AutoCloseable {
         process.destroy();
     }
 
+    /// Ends it as a crash does.
+    void kill() {
+        process.destroyForcibly();
+        close();
+    }
+
     @Override
     public void close() {
         terminate();

@@ -15,12 +15,20 @@ final class ConnectionLimit {
 
     /// For proxies that this process starts, as they inherit its limit.
     static int proxied() {
+        return atMost(CONNECTIONS_MAX);
+    }
+
+    static int proxied(long openFilesMax) {
+        return fitting(openFilesMax, CONNECTIONS_MAX);
+    }
+
+    static int atMost(int wanted) {
         var system = ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class);
-        return proxied(system.getMaxFileDescriptorCount());
+        return fitting(system.getMaxFileDescriptorCount(), wanted);
     }
 
     /// Every connection needs two files: one for the client, and one for the Director.
-    static int proxied(long openFilesMax) {
-        return Math.clamp((openFilesMax - OTHER_FILES) / 2, 1, CONNECTIONS_MAX);
+    private static int fitting(long openFilesMax, int wanted) {
+        return Math.clamp((openFilesMax - OTHER_FILES) / 2, 1, wanted);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Inputs that all candidates of a run share: protocol, allowed sources, tokens, certificate, ports of the
 /// Directors.
@@ -46,6 +47,13 @@ record SharedInputs(Path home, Path folder, HttpProtocol protocol, List<String> 
 
     SharedInputs withOneToken() {
         return new SharedInputs(home, folder, protocol, List.of(tokens.getLast()), directorPorts);
+    }
+
+    SharedInputs withTokens(int count) {
+        var random = new SecureRandom();
+        var more = Stream.generate(() -> token(random)).limit(count - (long) tokens.size());
+        return new SharedInputs(
+                home, folder, protocol, Stream.concat(more, tokens.stream()).toList(), directorPorts);
     }
 
     BenchmarkRequest request() {

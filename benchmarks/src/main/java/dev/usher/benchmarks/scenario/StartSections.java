@@ -10,7 +10,6 @@ import java.util.List;
 /// The sections of `telemetry` about a gateway that has no predecessor: its start, and its memory.
 final class StartSections {
 
-    private static final String TWO_CORES = "0,1";
     private static final double START_SECONDS_MAX = 1.5;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final int POLLS_MAX = 2400;
@@ -31,12 +30,12 @@ final class StartSections {
     private static void timeStarts(Testbed testbed, Table table, SharedInputs inputs, boolean store)
             throws IOException, InterruptedException {
         var launcher = GatewayLauncher.configure(inputs, store ? "store:\n" : "");
-        launcher.start(TWO_CORES).proxyProcess().close();
+        launcher.start(Testbed.TWO_CORES).proxyProcess().close();
         var seconds = new double[testbed.options().roundsOr(6)];
         var cpuSeconds = new double[seconds.length];
         for (var round = 0; round < seconds.length; round++) {
             var startNanos = Ticker.system().nanos();
-            var gateway = launcher.launch(TWO_CORES);
+            var gateway = launcher.launch(Testbed.TWO_CORES);
             try (var process = gateway.proxyProcess()) {
                 awaitResponse(testbed, gateway);
                 seconds[round] = (Ticker.system().nanos() - startNanos) / 1e9;
@@ -80,7 +79,7 @@ final class StartSections {
             var launcher = GatewayLauncher.configure(testbed.inputs(), store ? "store:\n" : "");
             var readings = new double[4][options.roundsOr(3)];
             for (var round = 0; round < readings[0].length; round++) {
-                var gateway = launcher.start(TWO_CORES);
+                var gateway = launcher.start(Testbed.TWO_CORES);
                 try (var process = gateway.proxyProcess()) {
                     Thread.sleep((long) (options.seconds(10) * 1000));
                     readings[0][round] = ProcessCost.mib(process.pid(), "Anonymous");

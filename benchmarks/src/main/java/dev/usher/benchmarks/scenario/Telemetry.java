@@ -21,12 +21,23 @@ public final class Telemetry {
         }
     }
 
-    /// `start`, `crash` and `memory` come before the shared gateways start. `loops` comes late, as its load at full
-    /// speed may
-    /// be too much for an access log.
+    /// Those up to `memory` come before the shared gateways start. `loops` comes late, as its load at full
+    /// speed may be too much for an access log.
     private static final List<Section> SECTIONS = List.of(
             new Section("start", "A start without a predecessor", StartSections::start),
-            new Section("crash", "Datagrams during a cold start", ColdStartSection::run),
+            new Section("crash", "Datagrams during a cold start", ColdStartSection::datagrams),
+            new Section("cold", "Requests during a cold start", ColdStartSection::requests),
+            new Section("successor", "A start beside a busy gateway", SuccessorSection::run),
+            new Section("idle", "Memory of idle processes", IdleProcessSection::run),
+            new Section(
+                    "million",
+                    "Memory after a million connections",
+                    new ReconnectMemorySection(Transport.PLAIN, 1_000_000)::run),
+            new Section(
+                    "storms",
+                    "Memory after reconnect storms with TLS",
+                    new ReconnectMemorySection(Transport.TLS, 150_000)::run),
+            new Section("pauses", "Full collections", CollectionPauseSection::run),
             new Section("memory", "Memory", StartSections::memory),
             new Section("udp", "Datagrams", UdpSection::run),
             new Section("curve", "From light traffic to full speed", CurveSection::run),

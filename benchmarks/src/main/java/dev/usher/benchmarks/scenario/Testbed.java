@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class Testbed implements AutoCloseable {
 
     static final String ONE_CORE = Integer.toString(CoreAssignment.PROXY);
+    static final String TWO_CORES = "0,1";
 
     private static final Duration RIVAL_START_TIMEOUT = Duration.ofSeconds(20);
 
@@ -172,10 +173,17 @@ final class Testbed implements AutoCloseable {
     }
 
     void jcmd(Candidate gateway, String command) throws IOException, InterruptedException {
-        run(
+        try (var jcmd = startJcmd(gateway, command)) {
+            jcmd.output();
+        }
+    }
+
+    ChildProcess startJcmd(Candidate gateway, String command) {
+        var words = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Long.toString(gateway.proxyProcess().pid()),
                 command);
+        return ChildProcess.start(inputs.folder(), "jcmd", ChildProcess.ANY_CORE, words);
     }
 
     /// Keeps the kernel from writing one proxy's log to disk during another's window.
