@@ -19,6 +19,7 @@ read_own_flags() {
 collector='-XX:\+Use(G1|Z|Parallel|Shenandoah)GC'
 largest_heap='-Xmx|-XX:(MaxHeapSize|M(ax|in)RAMPercentage|ErgoHeapSizeLimit)='
 first_heap='-Xm[sn]|-XX:((Initial|Min|SoftMax)HeapSize|InitialRAMPercentage|(Max)?NewSize)='
+heap_below_100m='(-Xmx|-XX:MaxHeapSize=)([0-9]{1,2}[mM]|[0-9]{1,5}[kK]|[0-9]{1,8}) '
 operator_sets() { [[ $own =~ $1 ]]; }
 
 # The operator's heap and collector are for the services. They stay in the environment, since a command may start a service.
@@ -67,15 +68,17 @@ gateway_flags() {
       return
     fi
   fi
-  operator_sets "$collector|$first_heap" || flags+=(-XX:NewSize=32m)
+  if operator_sets "$collector|$first_heap|-XX:NewRatio="; then return; fi
+  flags+=(-XX:NewSize=32m)
   # A full collection would otherwise enlarge the young generation, and could not shrink the heap below a 64th of the memory.
-  # Unlike -Xms, a percentage fits every largest heap.
-  operator_sets "$collector|$first_heap|-XX:NewRatio=" || flags+=(-XX:MaxNewSize=32m -XX:InitialRAMPercentage=0)
+  # Java does not start unless the objects of the cache fit into the first old generation.
+  operator_sets "$heap_below_100m" || flags+=(-XX:MaxNewSize=32m -Xms64m)
 }
 
 sidecar_flags() {
   flags+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=32m -Xss512k)
   operator_sets "$collector|$first_heap" || flags+=(-Xms16m -Xmn4m)
+  operator_sets "$collector|$first_heap|-XX:SurvivorRatio=" || flags+=(-XX:SurvivorRatio=2)
   operator_sets "$collector|$first_heap|$largest_heap" || flags+=(-Xmx48m)
 }
 
