@@ -66,7 +66,7 @@ never with:
   token_unknown: UDP
   unsupported_coding: gRPC, WebSocket, TCP, UDP
 meanings:
-  acl_denied: The client's address is not on the allow-list of the cluster. If no cluster of the listener allows the address, the gateway closes the connection as soon as it has accepted it, before TLS. A PROXY header from an address that is not in `proxy_protocol.accept_from` is refused with this code too.
+  acl_denied: The client's address is not on the allow-list of the cluster, or is on its deny list. If no cluster of the listener allows the address, the gateway closes the connection as soon as it has accepted it, before TLS. A PROXY header from an address that is not in `proxy_protocol.accept_from` is refused with this code too.
   bad_request: The client broke the rules of its protocol. Examples are malformed or ambiguous HTTP, a path with a `..` segment where routes match by path, a malformed PROXY header, broken syslog framing, and a datagram that is not of the listener's flow protocol.
   body_too_large: The body of the request is larger than `limits.body_size` of the listener. With UDP, the datagram would exceed 65,507 bytes together with the header that `source_address` adds.
   client_certificate_invalid: The client certificate that the connection began with is no longer accepted, because it has expired or was revoked, or because its authority is no longer trusted.
@@ -124,7 +124,7 @@ meanings:
   unknown_cluster: The route names a cluster that exists neither in the configuration file nor in the store.
   unsupported_coding: The request has a `Transfer-Encoding` other than `chunked`.
 remedies:
-  acl_denied: Look up `source` in the access log, and add that address to `access.restriction.sources` of the cluster. If it is the address of a proxy, add the proxy to `trusted_proxies` or `proxy_protocol.accept_from` of the listener.
+  acl_denied: Look up `source` in the access log, and add that address to `access.restriction.sources` of the cluster, or take it off the deny list. If it is the address of a proxy, add the proxy to `trusted_proxies` or `proxy_protocol.accept_from` of the listener.
   bad_request: Read `detail` in the access log, and correct the client. Check that the client speaks the protocol and the framing that this listener expects.
   body_too_large: Make the sender's batches smaller, or raise `limits.body_size`. Sending the same request again does not help.
   client_certificate_invalid: Give the client a valid certificate, and let it connect again. If the certificate should be valid, check `tls.client_ca_file` and `tls.crl_file` of the listener.

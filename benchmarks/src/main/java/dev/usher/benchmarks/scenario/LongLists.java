@@ -75,17 +75,19 @@ public final class LongLists implements AutoCloseable {
     private void timeLoading(Path file) throws IOException {
         var table = findings.table("CPU time to read a file and build its look-up.", "Sources | ms | µs for a source");
         var threads = ManagementFactory.getThreadMXBean();
-        for (int count = LONG; count >= LONG / 8; count /= 2) {
+        // The first reading warms the compiler up.
+        write(file, LONG, MARKER);
+        var _ = IpAllowList.of(List.of(), SourceFile.read(file, false));
+        for (int count = LONG / 8; count <= LONG; count *= 2) {
             write(file, count, MARKER);
-            var millis = new double[options.roundsOr(9)];
+            var millis = new double[options.quick() ? 1 : 5];
             for (int round = 0; round < millis.length; round++) {
                 long start = threads.getCurrentThreadCpuTime();
                 var _ = IpAllowList.of(List.of(), SourceFile.read(file, false));
                 millis[round] = (threads.getCurrentThreadCpuTime() - start) / 1e6;
             }
             var time = Estimate.of(millis);
-            System.out.println(table.row(
-                    Findings.number(count, 0), time.text(0), Findings.number(time.median() * 1e3 / count, 1)));
+            table.row(Findings.number(count, 0), time.text(0), Findings.number(time.median() * 1e3 / count, 1));
         }
     }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DenyListIT {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String ALLOWED = "site,network\nlab,127.0.0.0/28\n";
     private static final String DENIED = "# scanners\n::ffff:127.0.0.3\n";
     private static final int CLOSED = 0;
 
@@ -47,7 +48,7 @@ class DenyListIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        allowed = Files.writeString(folder.resolve("allowed.csv"), "site,network\nlab,127.0.0.0/28\n");
+        allowed = Files.writeString(folder.resolve("allowed.csv"), ALLOWED);
         denied = Files.writeString(folder.resolve("denied.txt"), DENIED);
         director = RecordingDirector.start("director", folder.resolve("events"));
         gateway = GatewayProcess.start(
@@ -131,6 +132,15 @@ class DenyListIT {
         assertThat(status("127.0.0.9", http, "")).isEqualTo(200);
         assertThat(gateway.adminApi().get("/api/v1/clusters/open").json().encode())
                 .contains(denied + "\",\"count\":2");
+
+        Files.writeString(allowed, ALLOWED);
+        Files.writeString(denied, DENIED);
+        assertThat(gateway.runCommand(
+                        "reload", denied.resolveSibling("gateway.yaml").toString()))
+                .isZero();
+        assertThat(status("127.0.0.4", http, ""))
+                .as("a reload returns when the source has left")
+                .isEqualTo(200);
     }
 
     private String explain(String listener, String source) {

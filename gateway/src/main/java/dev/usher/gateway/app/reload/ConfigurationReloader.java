@@ -82,10 +82,10 @@ public final class ConfigurationReloader implements AutoCloseable {
     /// Starts checking the file for changes.
     public void start() {
         new AlignedTimers(Timers.on(thread), ticker).every(CHECK_INTERVAL, () -> {
-            checkSourceFiles(false);
             if (watcher.hasChanged() || (certificateProblem != null && certificateProblem.isOutdated(now()))) {
                 reload();
             }
+            checkSourceFiles(false);
         });
     }
 

@@ -213,7 +213,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                 new TroubleWords(
                         Nature.FINAL,
                         "senders to %s {are|were} not on the allow-list",
-                        "Add their addresses to access.restriction.sources of the cluster.");
+                        "Add their addresses to access.restriction.sources of the cluster, unless they are on its"
+                                + " deny list.");
             case TOKEN_MISSING ->
                 new TroubleWords(
                         Nature.FINAL, "senders to %s {have|had} no token", "Give them a token.", Remedy.WAIVE_TOKENS);
