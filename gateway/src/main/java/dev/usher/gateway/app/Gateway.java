@@ -11,6 +11,7 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
+import dev.usher.gateway.app.reload.ReloadPreview;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.TlsHandover;
@@ -26,6 +27,7 @@ import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.observability.GatewayMeters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -237,6 +239,11 @@ final class Gateway {
         return reloader.reloadSoon(data.certificates()::check)
                 .thenApply(result ->
                         result.withUnusableCertificates(data.certificates().problems()));
+    }
+
+    /// @param file the one that this gateway runs with
+    ReloadPreview reloadPreview(Path file) {
+        return new ReloadPreview(file, configuration, control.lockouts());
     }
 
     private String scrape() {

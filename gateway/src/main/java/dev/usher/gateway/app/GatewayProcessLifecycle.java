@@ -51,6 +51,7 @@ final class GatewayProcessLifecycle {
                         options.fileWatcher().file().toAbsolutePath().toString(),
                         CommandSocketClient.Status.digests(System.getenv())),
                 () -> gateway.reload().join(),
+                next -> gateway.reloadPreview(options.fileWatcher().file()).of(next),
                 handover);
     }
 

@@ -269,6 +269,7 @@ record PackageRules(String root) {
                             "gateway.app.takeover",
                             "gateway.control.api",
                             "gateway.control.issuer",
+                            "gateway.control.lockout",
                             "gateway.core",
                             "gateway.data",
                             "foundation")),

@@ -106,6 +106,10 @@ class MixedGatewaysIT {
                 restrictThrough(old, IN_FORCE_WITHIN);
                 revertBeside(old, today);
                 assertThat(today.changeCluster(WEIGHTED).status()).isEqualTo(200);
+                assertThat(today.api
+                                .post("/api/v1/clusters/managed/disable?dry_run=true", "{}")
+                                .body())
+                        .contains("This would refuse", "Gateway old did not answer");
                 cutConnections(database);
                 restrictThrough(today, LIMIT);
 

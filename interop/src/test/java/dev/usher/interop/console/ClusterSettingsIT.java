@@ -198,11 +198,11 @@ class ClusterSettingsIT extends BrowserTestCase {
     @Test
     void aTokenIsShownOnceAndWorksUntilItIsRevoked() {
         var path = createCluster("tok");
-        gateway().route("tok");
         var form = new FormPage(open(path + "/access"));
         form.click("Turn on…");
         form.assertShows("Without a valid token, every request is refused.");
         form.save(1);
+        gateway().route("tok");
         form.click("Create token");
         form.fill("Token name", "office", "Only from these sources", "nowhere", "Only on these listeners", "agents");
         form.click("Create token");
@@ -220,7 +220,19 @@ class ClusterSettingsIT extends BrowserTestCase {
         form.click("I have saved it");
         assertThat(form.field("Token office")).hasCount(0);
         form.assertNotStored(token);
+        form.click("Restrict access…");
+        form.click("Save 1 change");
+        assertThat(form.dialog()).containsText("This would refuse 1 sender");
+        assertThat(form.dialog()).containsText("token office");
+        screenshot(form.page(), "lockout");
+        form.assertAccessibleAndFitsAPhone();
+        assertThat(gateway().send("/", token)).isEqualTo(200);
+        form.confirm("Save anyway");
+        api().await(path, _ -> gateway().send("/", token) == 403);
+        api().patch(path, "{\"access\": {\"restriction\": {\"enabled\": false}}}");
+        api().await(path, _ -> gateway().send("/", token) == 200);
         form.click("Revoke office");
+        assertThat(form.dialog()).containsText("token_revoked");
         form.confirm("Revoke office");
         assertThat(form.row("office")).containsText("Revoked on");
         assertThat(gateway().send("/", token)).isEqualTo(401);

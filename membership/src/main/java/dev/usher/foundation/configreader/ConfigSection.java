@@ -287,6 +287,12 @@ public final class ConfigSection {
         return values(key, expected, ScalarParser.reporting(parser, e -> String.valueOf(e.getMessage())));
     }
 
+    /// Makes `key` count as absent, so that its value is neither checked nor has its references resolved.
+    public void skip(String key) {
+        knownKeys.add(key);
+        entries.remove(key);
+    }
+
     /// Adds a mistake if the key exists: for settings that are planned, but not supported yet.
     public void rejectUnsupported(String key) {
         unsupportedKeys.add(key);

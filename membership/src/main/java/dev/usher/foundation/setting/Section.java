@@ -148,6 +148,15 @@ public final class Section<R> {
         return readKeys(new Values(source, true, context), base);
     }
 
+    /// Skips its keys in `source`, except these. A key that it does not have is still a mistake.
+    public ConfigSection only(ConfigSection source, String... names) {
+        keys().stream()
+                .map(Key::name)
+                .filter(name -> !List.of(names).contains(name))
+                .forEach(source::skip);
+        return source;
+    }
+
     /// The record of an empty section, without any check.
     public R defaults() {
         return Objects.requireNonNull(readKeys(new Values(ConfigSection.empty(), false), null), "a key is required");

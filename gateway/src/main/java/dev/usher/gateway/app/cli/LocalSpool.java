@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import dev.usher.foundation.configreader.ConfigException;
-import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.ConfigurationParts;
 import dev.usher.gateway.data.delivery.spool.SpoolFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,11 +32,10 @@ record LocalSpool(SpoolFolder folder, long sizeBytes, boolean orphaned) {
 
     /// Leaves out an orphaned spool that is empty.
     private static List<LocalSpool> configuredIn(Path file) throws IOException {
-        var configuration = GatewayConfiguration.load(file).value();
-        var dataDir = configuration.gateway().dataDir();
+        var dataDir = ConfigurationParts.gateway(file, "data_dir").dataDir();
         var spools = new LinkedHashMap<SpoolFolder, LocalSpool>();
-        for (var listener : configuration.listeners()) {
-            var settings = listener.protocol().spool();
+        for (var listener : ConfigurationParts.spools(file)) {
+            var settings = listener.settings();
             if (settings != null) {
                 var folder = SpoolFolder.of(dataDir, listener);
                 spools.put(folder, new LocalSpool(folder, settings.sizeBytes(), false));

@@ -2,12 +2,15 @@ package dev.usher.gateway.app.command;
 
 import dev.usher.foundation.configreader.ConfigReader;
 import dev.usher.gateway.app.cli.BaseCommand;
+import dev.usher.gateway.app.cli.LockoutPrinter;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.SocketHandover;
+import dev.usher.gateway.core.config.ConfigurationParts;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,10 +48,22 @@ public final class ReloadCommand extends BaseCommand {
                     + " environment. systemctl reload does this.")
     private boolean orReplace;
 
+    @Option(
+            names = "--dry-run",
+            description = "Applies nothing, and shows what FILE would change and which senders it would lock out."
+                    + " FILE is then an edited copy beside the gateway's file.")
+    private boolean dryRun;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var settings = GatewayConfiguration.load(file).value().gateway();
+        // A new process would need all references, and gets them from this environment.
+        var settings = orReplace && !dryRun
+                ? GatewayConfiguration.load(file).value().gateway()
+                : ConfigurationParts.gateway(file, "name", "data_dir");
         var gateway = new CommandSocketClient(CommandSocket.pathOf(settings));
+        if (dryRun) {
+            return preview(gateway.preview(file));
+        }
         var limit = SocketHandover.START_TIMEOUT.plus(settings.warmUpLimit());
         var status = gateway.status();
         var differences = orReplace ? differences(status) : List.<String>of();
@@ -72,6 +87,23 @@ public final class ReloadCommand extends BaseCommand {
                         ? replace(gateway, result.lines(), limit)
                         : refuse(result, " With --or-replace a new process applies it, and no client is refused.");
         };
+    }
+
+    private int preview(JsonObject answer) {
+        if (answer.containsKey("mistakes")) {
+            answer.getJsonArray("mistakes").forEach(err()::println);
+            err().flush();
+            return BAD_CONFIGURATION;
+        }
+        answer.getJsonArray("warnings").forEach(err()::println);
+        err().flush();
+        var changes = answer.getJsonArray("changes");
+        changes.forEach(out()::println);
+        return report(
+                changes.isEmpty()
+                        ? "The gateway already runs with these settings. It applies changes of its own files by"
+                                + " itself, so preview a copy."
+                        : LockoutPrinter.format(answer).stripTrailing());
     }
 
     /// What this process has and the gateway has not, and cannot get by reading its file.

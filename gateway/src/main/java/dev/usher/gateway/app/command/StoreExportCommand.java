@@ -7,7 +7,7 @@ import dev.usher.gateway.control.authentication.FirstUserSetup;
 import dev.usher.gateway.control.store.EncryptionKeyLoader;
 import dev.usher.gateway.control.store.SecretDecryptionException;
 import dev.usher.gateway.control.store.sql.SqliteExport;
-import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.config.ConfigurationParts;
 import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class StoreExportCommand extends BaseCommand.Group {
     }
 
     private static StoreSettings storeSettings(Path file) {
-        var store = GatewayConfiguration.load(file).value().store();
+        var store = ConfigurationParts.store(file).orElse(null);
         if (store == null) {
             throw new ConfigException(file.toString(), "store", "missing (expected: a gateway with a store)");
         }

@@ -18,7 +18,7 @@ import java.util.Set;
 /// @param reloadable changes that can be applied while the gateway runs, as in `cluster two (new)`
 record ConfigurationDifference(List<String> restartRequired, List<String> reloadable) {
 
-    private static final Map<String, String> KINDS = Map.of("listeners", "listener", "clusters", "cluster");
+    static final Map<String, String> KINDS = Map.of("listeners", "listener", "clusters", "cluster");
 
     /// Other changes of a listener or a cluster are named by their outermost key.
     private static final Set<String> NAMED_IN_FULL =

@@ -16,11 +16,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The Unix socket `data_dir/NAME.sock` of a running gateway, which only its user and root can open. It answers the
-/// commands `status`, `reload` and `takeover`. *Thread-safe:* each connection has a thread of its own.
+/// commands `status`, `reload`, `preview` and `takeover`. *Thread-safe:* each connection has a thread of its own.
 public final class CommandSocket implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(CommandSocket.class.getName());
@@ -30,16 +31,23 @@ public final class CommandSocket implements AutoCloseable {
     private final Path path;
     private final CommandSocketClient.Status status;
     private final Supplier<ReloadResult> reload;
+    private final Function<Path, JsonObject> preview;
     private final SocketHandover handover;
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private volatile @Nullable ServerSocketChannel server;
 
     /// @param reload reads the configuration file again; blocks
+    /// @param preview says what a file would change; blocks
     public CommandSocket(
-            Path path, CommandSocketClient.Status status, Supplier<ReloadResult> reload, SocketHandover handover) {
+            Path path,
+            CommandSocketClient.Status status,
+            Supplier<ReloadResult> reload,
+            Function<Path, JsonObject> preview,
+            SocketHandover handover) {
         this.path = path;
         this.status = status;
         this.reload = reload;
+        this.preview = preview;
         this.handover = handover;
     }
 
@@ -111,10 +119,11 @@ public final class CommandSocket implements AutoCloseable {
             switch (command) {
                 case "status" -> connection.send(status.toJson());
                 case "reload" -> connection.send(reload.get().toJson());
+                case "preview" -> connection.send(preview.apply(Path.of(request.getString("file", ""))));
                 case "takeover" -> handover.serve(connection, request);
                 default ->
-                    connection.send(
-                            JsonObject.of("error", "command: " + command + " (expected: status, reload or takeover)"));
+                    connection.send(JsonObject.of(
+                            "error", "command: " + command + " (expected: status, reload, preview or takeover)"));
             }
         } catch (IOException problem) {
             LOG.log(Level.DEBUG, "a command was not answered: {0}", problem.getMessage());

@@ -50,20 +50,26 @@ public record CommandSocketClient(Path socket) {
     }
 
     public Status status() throws IOException {
-        return Status.of(call("status"));
+        return Status.of(call(JsonObject.of("command", "status")));
     }
 
     public ReloadResult reload() throws IOException {
-        return ReloadResult.of(call("reload"));
+        return ReloadResult.of(call(JsonObject.of("command", "reload")));
     }
 
-    private JsonObject call(String command) throws IOException {
+    /// The gateway reads `file` itself, with its own environment.
+    public JsonObject preview(Path file) throws IOException {
+        return call(JsonObject.of(
+                "command", "preview", "file", file.toAbsolutePath().toString()));
+    }
+
+    private JsonObject call(JsonObject command) throws IOException {
         try (var connection = CommandConnection.open(socket)) {
             if (connection == null) {
                 throw new IOException(socket + ": no gateway listens (expected: one that runs with this"
                         + " gateway.name and gateway.data_dir; to change these, restart it)");
             }
-            return connection.call(JsonObject.of("command", command), ANSWER_TIMEOUT);
+            return connection.call(command, ANSWER_TIMEOUT);
         }
     }
 }

@@ -160,7 +160,7 @@ public record GatewayConfiguration(
     }
 
     /// Unlike other sections, `store:` without a value is there, with its defaults.
-    private static @Nullable StoreSettings readStore(ConfigSection root, String key) {
+    static @Nullable StoreSettings readStore(ConfigSection root, String key) {
         return root.containsKey(key)
                 ? root.section(key, StoreSettings.KEYS::read).orNull()
                 : null;

@@ -2,7 +2,7 @@ package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
-import dev.usher.gateway.core.config.listener.UdpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSpool;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolStatus;
 import java.io.IOException;
@@ -25,13 +25,17 @@ public record SpoolFolder(Path path, ListenerName listener, String protocol) {
 
     /// Where `listener` has its spool, or would have it.
     public static SpoolFolder of(Path dataDir, ListenerSettings listener) {
-        var settings = listener.protocol().spool();
+        return of(dataDir, ListenerSpool.of(listener));
+    }
+
+    public static SpoolFolder of(Path dataDir, ListenerSpool spool) {
+        var settings = spool.settings();
         var parent = settings == null || settings.dir() == null ? root(dataDir) : settings.dir();
-        var protocol = listener.protocol() instanceof UdpListenerSettings ? "udp" : "tcp";
-        var path = parent.resolve(listener.name() + "." + protocol)
+        var protocol = spool.udp() ? "udp" : "tcp";
+        var path = parent.resolve(spool.listener() + "." + protocol)
                 .toAbsolutePath()
                 .normalize();
-        return new SpoolFolder(path, listener.name(), protocol);
+        return new SpoolFolder(path, spool.listener(), protocol);
     }
 
     /// All spools that a gateway with this `data_dir` has had, wherever they are.

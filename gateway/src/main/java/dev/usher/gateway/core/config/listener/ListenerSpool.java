@@ -1,0 +1,30 @@
+package dev.usher.gateway.core.config.listener;
+
+import dev.usher.foundation.address.NameSyntax;
+import dev.usher.foundation.configreader.ConfigSection;
+import dev.usher.gateway.core.model.ListenerName;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a listener's settings that says where its spool is.
+///
+/// @param settings null if it has none
+public record ListenerSpool(
+        ListenerName listener, boolean udp, @Nullable SpoolSettings settings) {
+    public static ListenerSpool of(ListenerSettings listener) {
+        return new ListenerSpool(
+                listener.name(),
+                listener.protocol() instanceof UdpListenerSettings,
+                listener.protocol().spool());
+    }
+
+    /// Skips the other keys of the listener.
+    public static ListenerSpool read(ConfigSection listener) {
+        var section = ListenerSettings.KEYS.only(listener, "name", "protocol", "spool");
+        var name = section.value("name", NameSyntax.EXPECTED, ListenerName::new);
+        var kind = ListenerKind.KEY.read(section);
+        boolean udp = kind == ListenerKind.UDP || kind == ListenerKind.FLOW;
+        var settings = (udp ? SpoolSettings.UDP : SpoolSettings.TCP).read(section);
+        section.rejectUnknownKeys();
+        return new ListenerSpool(name.get(), udp, settings);
+    }
+}

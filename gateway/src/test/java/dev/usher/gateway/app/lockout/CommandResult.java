@@ -1,0 +1,35 @@
+package dev.usher.gateway.app.lockout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.foundation.time.FakeTicker;
+import dev.usher.gateway.app.Usher;
+import dev.usher.gateway.app.cli.CommandEnvironment;
+import dev.usher.gateway.app.cli.Terminal;
+import java.io.BufferedReader;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Random;
+
+/// What an `usher` command has printed. It runs in this process.
+record CommandResult(int code, String out, String err) {
+    static CommandResult of(Map<String, String> environment, String... arguments) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        var terminal =
+                new Terminal(new BufferedReader(Reader.nullReader()), new PrintWriter(out), new PrintWriter(err), null);
+        var time = new FakeTicker();
+        int code = Usher.execute(
+                new CommandEnvironment(terminal, environment, time, time::advance, ZoneOffset.UTC, new Random(7)),
+                arguments);
+        return new CommandResult(code, out.toString(), err.toString());
+    }
+
+    String outWithCode(int expected) {
+        assertThat(code).as(out + err).isEqualTo(expected);
+        return out;
+    }
+}
