@@ -209,7 +209,8 @@ final class ManifestPlanner {
         }
         checkUnchanged(entry, before.copy().mergeIn(body).mergeIn(digest), current.getString("cluster"));
         var old = ResourceSettings.pick(before, TokenChange.KEYS);
-        var result = body.isEmpty() || SettingsDifference.lines(old, body).isEmpty() ? old : dryRun(entry, current, body);
+        var result =
+                body.isEmpty() || SettingsDifference.lines(old, body).isEmpty() ? old : dryRun(entry, current, body);
         var next = ResourceSettings.pick(result, TokenChange.KEYS);
         return new PlannedChange(entry, current, body, SettingsDifference.lines(old, next), List.of(), result);
     }
