@@ -104,7 +104,6 @@ class MixedGatewaysIT {
                 restrictThrough(today, LIMIT);
                 restrictThrough(today, IN_FORCE_WITHIN);
                 restrictThrough(old, IN_FORCE_WITHIN);
-                revertBeside(old, today);
                 assertThat(today.changeCluster(WEIGHTED).status()).isEqualTo(200);
                 assertThat(today.api
                                 .post("/api/v1/clusters/managed/disable?dry_run=true", "{}")
@@ -174,6 +173,31 @@ class MixedGatewaysIT {
         assertThat(late.start(Release.D903F89).output()).contains("version 13 (expected: at most 5");
     }
 
+    @Test
+    void theLastReleaseListsALongEntryAndFollowsItsRevertButItsOwnEntriesStay() throws Exception {
+        var old = install(Release.LAST, "old");
+        var today = install(Release.LAST, "today");
+        today.use(restore(old));
+        old.start(Release.LAST);
+        awaitServing(old);
+        today.start();
+        awaitServing(today);
+        allow(old, "\"127.0.0.1\", \"127.0.0.9\"");
+        assertThat(revert(today, newestUpdate(today)).body()).contains("not_revertible", "an earlier release");
+        var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
+        allow(today, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
+        old.awaitVerdict("127.0.0.2", old.credential("valid"), "200");
+        var entry = newestUpdate(old);
+        assertThat(entry.getString("description"))
+                .startsWith("access.restriction.sources: +0.0.0.0/0")
+                .hasSize(4000);
+        assertThat(newestUpdate(today).getString("description")).endsWith("+10.1.249.0/24");
+
+        assertThat(revert(today, entry).status()).isEqualTo(200);
+
+        old.awaitVerdict("127.0.0.2", old.credential("valid"), "acl_denied");
+    }
+
     private RecordedInstallation install(Release release, String name) throws IOException {
         var installation = new RecordedInstallation(release, POSTGRESQL, folder.resolve(name));
         installation.edit("gateway.yaml", text -> text.replace("{name: edge,", "{name: " + name + ","));
@@ -240,23 +264,6 @@ class MixedGatewaysIT {
         System.out.printf(
                 "in force at both gateways: the revocation after %d ms, the allow-list after %d ms%n",
                 untilRevoked.toMillis(), untilDenied.toMillis());
-    }
-
-    /// The release lists the start of a long entry and follows its revert. Its own entries cannot be reverted.
-    private static void revertBeside(RecordedInstallation old, RecordedInstallation today) {
-        assertThat(revert(today, newestUpdate(today)).body()).contains("not_revertible", "an earlier release");
-        var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
-        allow(today, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
-        old.awaitVerdict("127.0.0.2", old.credential("valid"), "200");
-        var entry = newestUpdate(old);
-        assertThat(entry.getString("description"))
-                .startsWith("access.restriction.sources: +0.0.0.0/0")
-                .hasSize(4000);
-        assertThat(newestUpdate(today).getString("description")).endsWith("+10.1.249.0/24");
-
-        assertThat(revert(today, entry).status()).isEqualTo(200);
-
-        old.awaitVerdict("127.0.0.2", old.credential("valid"), "acl_denied");
     }
 
     private static JsonObject newestUpdate(RecordedInstallation gateway) {
