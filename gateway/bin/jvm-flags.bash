@@ -70,6 +70,8 @@ gateway_flags() {
   fi
   if operator_sets "$collector|$first_heap|-XX:NewRatio="; then return; fi
   flags+=(-XX:NewSize=32m)
+  # By default, a full collection leaves some garbage in place, which then counts as in use.
+  operator_sets -XX:MarkSweepDeadRatio= || flags+=(-XX:MarkSweepDeadRatio=0)
   # A full collection would otherwise enlarge the young generation, and could not shrink the heap below a 64th of the memory.
   # Java does not start unless the objects of the cache fit into the first old generation.
   operator_sets "$heap_below_100m" || flags+=(-XX:MaxNewSize=32m -Xms64m)

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/// Requests a full collection when the old generation has doubled since the last one. The serial collector would
-/// instead enlarge it up to the largest heap, with what closed connections have left there, and no flag changes that.
+/// Requests a full collection when the old generation has grown by half since the last one. The serial collector
+/// would enlarge it up to the largest heap, with what closed connections have left there, and no flag changes that.
 ///
 /// The process stands still meanwhile. Senders by TCP wait and health checks excuse it, but the kernel drops
 /// datagrams that do not fit. So a collection is put off while those of the last minute would not have fitted.
@@ -87,7 +87,7 @@ public final class FullCollections {
 
     /// An operator who sets `-Xms` wants that much to be used.
     private boolean isDue() {
-        long limit = Math.max(Math.max(BYTES_MIN, old.initialBytes()), 2 * old.bytesAfterLastCollection());
+        long limit = Math.max(Math.max(BYTES_MIN, old.initialBytes()), old.bytesAfterLastCollection() / 2 * 3);
         return old.usedBytes() > limit;
     }
 

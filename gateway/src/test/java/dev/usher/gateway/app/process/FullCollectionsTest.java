@@ -17,7 +17,7 @@ class FullCollectionsTest {
     private ReceiveBufferFill.SocketFill socket = fill.ofSocket(8 << 20, nowNanos);
 
     @ParameterizedTest
-    @CsvSource({"0, 10, 64", "0, 100, 200", "500, 100, 500"})
+    @CsvSource({"0, 10, 64", "0, 100, 150", "500, 100, 500"})
     void collectsOnceAboveTheLimit(long initialMib, long liveMib, long limitMib) {
         old.initialMib = initialMib;
         old.liveMib = liveMib;
