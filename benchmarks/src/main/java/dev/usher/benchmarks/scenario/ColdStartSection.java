@@ -36,7 +36,7 @@ record ColdStartSection(Testbed testbed, MixedLoad load) {
                     try {
                         var outcome = new ColdStartSection(testbed, load).sendFromBind(gateway, 12);
                         builds.add(build, "Requests above 250 ms", outcome.slow());
-                        builds.add(build, "Requests refused before the first health check", outcome.failed());
+                        builds.add(build, "Refused or unanswered requests", outcome.failed());
                         builds.add(build, "p99 in ms", outcome.p99Millis());
                         builds.add(build, "Missing datagrams", outcome.missing());
                     } finally {
