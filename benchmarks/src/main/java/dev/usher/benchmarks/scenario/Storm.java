@@ -64,7 +64,6 @@ public final class Storm {
             try {
                 proxies.add(gateway(testbed, Candidate.USHER, options.home(), section.eventLoops));
                 proxies.add(gateway(testbed, OLD, old, section.eventLoops));
-                testbed.warmUp(proxies, options.lighten(Workload.FLEET));
                 proxies.add(nginx(testbed, section.eventLoops));
                 section.measurement.run(testbed, proxies, findings);
             } finally {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /// Sends reconnect storms with `storm.c` to each proxy in turn, and times steady requests for as long as each lasts.
 final class StormRounds {
     private static final int AGENTS = 5000;
+    private static final int WARM_UP_SECONDS = 25;
     private static final int BODY_BYTES = 1024;
     private static final Workload STEADY = Workload.http1(Transport.TLS, 1, 32).at(200);
 
@@ -29,6 +30,15 @@ final class StormRounds {
 
     static void run(Testbed testbed, List<Candidate> proxies, Findings findings)
             throws IOException, InterruptedException {
+        // Java has then compiled ordinary traffic, but has not seen a storm.
+        var usual = testbed.options().lighten(Workload.FLEET.onFewConnections());
+        for (var second = 0; second < testbed.options().seconds(WARM_UP_SECONDS); second++) {
+            SameMoment.run(proxies.subList(0, 2), gateway -> {
+                try (var agents = testbed.agents(gateway, usual)) {
+                    return agents.measure(1);
+                }
+            });
+        }
         var table = findings.table(
                 "Medians of the rounds, with their intervals. Failures are those of all rounds, of both kinds of senders.",
                 "Agents | Proxy | p99 of steady requests, ms | Ratio to nginx | Storm, s | CPU µs for an Agent | Failures");
