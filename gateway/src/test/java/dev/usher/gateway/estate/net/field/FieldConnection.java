@@ -17,6 +17,8 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -68,10 +70,15 @@ interface FieldConnection extends AutoCloseable {
 
         Requests(FieldSender sender, Vertx vertx, PemTrustOptions trust) {
             way = sender.way();
+            // With the JDK's TLS, the Agents of a storm would wait for their own event loop, not for the gateway.
+            var engine = sender.rhythm() == FieldSender.Rhythm.STORM
+                    ? new OpenSSLEngineOptions()
+                    : new JdkSSLEngineOptions();
             client = vertx.httpClientBuilder()
                     .with(new HttpClientOptions()
                             .setSsl(true)
                             .setLocalAddress(sender.address())
+                            .setSslEngineOptions(engine)
                             .setUseAlpn(true)
                             .setTrustOptions(trust)
                             .setConnectTimeout(CONNECT_MILLIS)

@@ -20,7 +20,7 @@ record FieldSender(Way way, Rhythm rhythm, Right right, String machine, String a
     private static final int CROWD_DEVICES = 2000;
 
     /// Their own handshakes share the two cores with the whole installation.
-    private static final int STORM_AGENTS = 500;
+    private static final int STORM_AGENTS = 200;
 
     /// The protocol to the gateway, and for Devices the one to the Directors.
     enum Way {
