@@ -68,12 +68,7 @@ public final class TcpPipeline {
 
     private void start(ListenerContext listener, Channel channel) {
         var setup = listener.setup();
-        channel.closeFuture().addListener(_ -> {
-            listener.meters.connectionClosed();
-            if (channel.hasAttr(TcpExchange.PLACE)) {
-                channel.attr(TcpExchange.PLACE).get().onSocketClosed();
-            }
-        });
+        channel.closeFuture().addListener(_ -> listener.meters.connectionClosed());
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_SECONDS);
         channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
@@ -101,9 +96,7 @@ public final class TcpPipeline {
         if (listener.spool != null && !channel.hasAttr(TcpExchange.PLACE)) {
             var place = listener.spool.connections.add(source);
             channel.attr(TcpExchange.PLACE).set(place);
-            if (!channel.isOpen()) {
-                place.leave();
-            }
+            channel.closeFuture().addListener(_ -> place.onSocketClosed());
         }
     }
 

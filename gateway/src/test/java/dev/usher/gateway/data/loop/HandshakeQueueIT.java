@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -157,15 +158,34 @@ class HandshakeQueueIT {
         }
     }
 
+    @Test
+    void aRefusedDeviceKeepsNoLaterConnectionFromSpooling() throws Exception {
+        var options = options("protocol: syslog, spool: {size: 1MiB}, ").dataDir(directory);
+        try (var gateway = options.start();
+                var queued = connectInStorm(gateway, false)) {
+            sendHello(gateway, queued);
+            var spool = gateway.dataPlane().spools().open(options.listenerSettings(new ListenerName("agents")));
+            var later = Objects.requireNonNull(spool).connections.add(IpAddress.of(InetAddress.getLoopbackAddress()));
+            assertThat(later.waits()).isTrue();
+
+            gateway.dataPlane().cutOpeningConnections().join();
+
+            ConnectionFaults.await("the later connection is the first", () -> !later.waits());
+        }
+    }
+
     private TestGateway start(String keys) {
+        return options(keys).start();
+    }
+
+    private TestGatewayOptions options(String keys) {
         var site = authority.issue(directory, "site", "127.0.0.1");
         return TestGatewayOptions.with(StubDirector.answering("one"))
                 .listener(keys
                         + "tls: {certificates: [{cert_file: %s, key_file: %s}]}"
                                 .formatted(site.certificate(), site.key()))
                 .ticker(new SkippingTicker())
-                .eventLoops(1)
-                .start();
+                .eventLoops(1);
     }
 
     /// @param registered whether the event loop has the connection before the storm, so that its ClientHello waits
