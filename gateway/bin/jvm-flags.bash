@@ -4,7 +4,7 @@
 # Sets `own` to the operator's JVM flags, with those of the files that they name. Java lets the flags of this script win.
 read_own_flags() {
   local word words line
-  own=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} "
+  own=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} "
   if [[ $own == *@* || $own == *VMOptionsFile=* ]]; then
     read -ra words <<<"${own//[\"\'$'\n']/ }"
     for word in "${words[@]}"; do

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.process;
 
+import com.sun.management.GarbageCollectorMXBean;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.core.memory.HeapBurst;
 import java.lang.System.Logger.Level;
@@ -7,7 +8,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// Requests a full collection when the old generation has grown by half since the last one. The serial collector
 /// would enlarge it up to the largest heap, with what closed connections have left there, and no flag changes that.
@@ -42,6 +45,9 @@ public final class FullCollections {
 
         long bytesAfterLastCollection();
 
+        /// That of the last full collection; 0 before the first.
+        long lastPauseNanos();
+
         void collect();
     }
 
@@ -71,7 +77,9 @@ public final class FullCollections {
             expectedPauseNanos = 0;
             return;
         }
-        long pauseNanos = expectedPauseNanos > 0 ? expectedPauseNanos : PAUSE_NANOS_PER_BYTE * old.usedBytes();
+        long pauseNanos = expectedPauseNanos > 0
+                ? expectedPauseNanos
+                : Math.max(old.lastPauseNanos(), PAUSE_NANOS_PER_BYTE * old.usedBytes());
         if (Arrays.stream(fillNanos).allMatch(nanos -> nanos > pauseNanos)) {
             old.collect();
             justCollected = true;
@@ -106,6 +114,15 @@ public final class FullCollections {
         @Override
         public long bytesAfterLastCollection() {
             return pool.getCollectionUsage().getUsed();
+        }
+
+        @Override
+        public long lastPauseNanos() {
+            return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
+                    .filter(collector -> collector.getName().equals("MarkSweepCompact"))
+                    .flatMap(collector -> Stream.ofNullable(collector.getLastGcInfo()))
+                    .mapToLong(last -> TimeUnit.MILLISECONDS.toNanos(last.getDuration()))
+                    .sum();
         }
 
         @Override

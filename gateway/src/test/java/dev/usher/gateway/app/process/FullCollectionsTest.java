@@ -79,6 +79,15 @@ class FullCollectionsTest {
         assertThat(old.collected).isEqualTo(2);
     }
 
+    @Test
+    void aSlowMachineIsJudgedByItsLastPause() {
+        old.pauseNanos = 2 * SECOND;
+        old.usedMib = 65;
+        pass(20, 20_000);
+
+        assertThat(old.collected).isZero();
+    }
+
     private void pass(int seconds, int datagramsPerSecond) {
         for (int second = 0; second < seconds; second++) {
             for (int count = 0; count < datagramsPerSecond; count++) {
@@ -93,7 +102,13 @@ class FullCollectionsTest {
         long initialMib;
         long liveMib;
         long usedMib;
+        long pauseNanos;
         int collected;
+
+        @Override
+        public long lastPauseNanos() {
+            return pauseNanos;
+        }
 
         @Override
         public long initialBytes() {
