@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.delivery;
 
+import dev.usher.gateway.core.config.listener.ClusterOf;
+
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.delivery.spool.Spool;
@@ -27,20 +29,21 @@ public final class RouteQueue {
     }
 
     /// The target of the route that matches everything has the queue `default`, so that its backlog follows when an
-    /// operator replaces that target.
+    /// operator replaces that target. What a token has led to its cluster must not follow.
     public static String name(ListenerPolicy listener, int route) {
         var target = listener.routes().get(route).target().first();
+        boolean ofToken = listener.routes().get(route).clusterOf() == ClusterOf.TOKEN;
         for (var rule : listener.table().written()) {
-            if (rule.matchesEverything() && rule.target().first().equals(target)) {
+            if (!ofToken && rule.matchesEverything() && rule.target().first().equals(target)) {
                 return "default";
             }
         }
         return target.cluster() + "@" + target.service();
     }
 
-    /// Whether a target with `cluster_of` would lead to `queue`, if its cluster existed.
-    public static boolean isOfAnyCluster(ListenerPolicy listener, String queue) {
-        return listener.table().written().stream()
-                .anyMatch(rule -> rule.clusterOf() != null && queue.endsWith("@" + rule.service()));
+    /// The cluster in the name of a queue; null for `default`.
+    public static @Nullable String clusterOf(String queue) {
+        int end = queue.indexOf('@');
+        return end < 0 ? null : queue.substring(0, end);
     }
 }

@@ -105,14 +105,19 @@ final class ConnectionJwts {
                 case Refused refused
                 when refused.sender() != null ->
                     owners.add(new TokenOwner(cluster, Objects.requireNonNull(refused.sender())));
-                case Refused refused -> refusal = RpcStatus.mayRetry(refusal.cause()) ? refusal : refused;
+                case Refused refused -> refusal = mayBeGenuine(refusal) ? refusal : refused;
             }
         }
         if (!owners.isEmpty()) {
             return TokenOwner.choose(owners, policy, source, nowMillis);
         }
-        var cause = RpcStatus.mayRetry(refusal.cause()) ? refusal.cause() : RejectionCause.TOKEN_UNKNOWN;
+        var cause = mayBeGenuine(refusal) ? refusal.cause() : RejectionCause.TOKEN_UNKNOWN;
         return new StageResult.Rejected<>(cause, null, null, refusal.detail());
+    }
+
+    /// It cannot be checked now, or a withdrawn key has signed it.
+    private static boolean mayBeGenuine(Refused jwt) {
+        return RpcStatus.mayRetry(jwt.cause()) || jwt.cause() == RejectionCause.JWT_KEY_UNKNOWN;
     }
 
     private Addressed addressedBy(PresentedToken.Value sent, ConfigurationSnapshot snapshot) {

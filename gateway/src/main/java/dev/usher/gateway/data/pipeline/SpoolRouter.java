@@ -3,6 +3,7 @@ package dev.usher.gateway.data.pipeline;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.delivery.RouteQueue;
@@ -33,30 +34,46 @@ final class SpoolRouter {
     ServiceDirectorSelector route(SpoolOrigin origin) {
         var snapshot = state.clusters.currentSnapshot();
         var policy = listener.policy(snapshot);
-        var routed = policy == null ? null : route(snapshot, policy, origin);
+        var routed = policy == null
+                ? null
+                : route(queue, snapshot, policy, origin.source(), new ServerName(origin.serverName()));
         return routed == null
                 ? null
                 : selectors.of(state.fallbacks.apply(new AuthenticatedExchange(routed, null), null));
     }
 
     /// Messages stay with the target of their queue while any route leads there, and follow their source otherwise.
-    private @Nullable RoutedExchange route(ConfigurationSnapshot snapshot, ListenerPolicy policy, SpoolOrigin origin) {
-        var source = origin.source();
-        var current = Authoriser.routeSpooled(snapshot, policy, source, new ServerName(origin.serverName()));
+    static @Nullable RoutedExchange route(
+            String queue, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source, ServerName name) {
+        var current = Authoriser.routeSpooled(snapshot, policy, source, name);
         if (current != null && RouteQueue.name(policy, current.route()).equals(queue)) {
             return current;
         }
         for (int i = 0; i < policy.routes().size(); i++) {
             if (RouteQueue.name(policy, i).equals(queue)) {
-                var rule = policy.routes().get(i);
-                var cluster = snapshot.cluster(rule.cluster());
-                return cluster == null || !cluster.enabled()
-                        ? null
-                        : new RoutedExchange(source, policy, source, cluster, rule.service(), i);
+                return at(i, snapshot, policy, source);
             }
         }
-        // The messages of a cluster that is gone, or not yet known, are not for a route that takes the rest.
-        boolean reassigned = current != null && current.target().clusterOf() != null;
-        return reassigned || !RouteQueue.isOfAnyCluster(policy, queue) ? current : null;
+        var owner = RouteQueue.clusterOf(queue);
+        if (owner == null) {
+            return current;
+        }
+        for (int i = 0; i < policy.routes().size(); i++) {
+            var rule = policy.routes().get(i);
+            if (rule.clusterOf() != null && rule.cluster().value().equals(owner)) {
+                return at(i, snapshot, policy, source);
+            }
+        }
+        // The token is not spooled, so nothing says that another cluster may have its messages.
+        return policy.table().tokenOwners() != null || policy.table().lacksClusters() ? null : current;
+    }
+
+    private static @Nullable RoutedExchange at(
+            int route, ConfigurationSnapshot snapshot, ListenerPolicy policy, IpAddress source) {
+        var rule = policy.routes().get(route);
+        var cluster = snapshot.cluster(rule.cluster());
+        return cluster == null || !cluster.enabled()
+                ? null
+                : new RoutedExchange(source, policy, source, cluster, rule.service(), route);
     }
 }

@@ -70,6 +70,9 @@ public final class RouteStage {
                 }
             } else if (table.lacksClusters()) {
                 unmatched = new StageResult.Rejected<>(RejectionCause.NOT_READY);
+                if (listener.deviceClusters().containsKey(source)) {
+                    break;
+                }
             }
         }
         return unmatched;

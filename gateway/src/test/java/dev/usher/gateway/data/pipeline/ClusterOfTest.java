@@ -17,6 +17,7 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.core.snapshot.Token;
+import dev.usher.gateway.data.delivery.RouteQueue;
 import dev.usher.gateway.data.policy.TokenAuthenticationStage;
 import dev.usher.gateway.data.policy.TokenOwner;
 import dev.usher.gateway.testkit.SeededRuns;
@@ -70,10 +71,45 @@ class ClusterOfTest {
 
     @Test
     void aTokenOfAStoreThatIsNotReadYetIsAskedToComeAgain() {
-        var stages =
-                new Stages("routes: [" + BY_TOKEN + ", " + REST + "]", "{name: c0, directors: ['10.0.0.1:1']}", false);
+        var stages = new Stages("routes: [" + BY_TOKEN + ", " + REST + "]", pool(0), false);
 
         assertThat(stages.outcome(0, 3)).isEqualTo("not_ready");
+    }
+
+    @Test
+    void aDeviceWhoseClusterIsNotKnownYetTakesNoLaterRoute() {
+        var stages = new Stages("routes: [{target: {cluster_of: device}}, " + REST + "]", pool(0), false);
+
+        assertThat(stages.outcome(3, 3)).isEqualTo("not_ready");
+    }
+
+    /// The messages are from the Device of c2, and the route for the rest leads to c0.
+    @ParameterizedTest
+    @CsvSource({
+        "token, c1@default, c1",
+        "token, c1@former, c1",
+        "token, gone@default, waits",
+        "token, gone@former, waits",
+        "token, default, c0",
+        "device, c1@default, c1",
+        "device, gone@default, c2"
+    })
+    void spooledMessagesReachNoForeignCluster(String clusterOf, String queue, String expected) {
+        var stages = new Stages(
+                "routes: [{target: {cluster_of: " + clusterOf + "}}, " + REST + "]",
+                forEachCluster(ClusterOfTest::pool),
+                true);
+
+        var routed = SpoolRouter.route(queue, stages.snapshot, stages.policy, IpAddress.v4(2), ServerName.NONE);
+
+        assertThat(routed == null ? "waits" : routed.cluster().name().value()).isEqualTo(expected);
+    }
+
+    @Test
+    void theBacklogOfATokenDoesNotFollowTheRouteForTheRest() {
+        var stages = new Stages("routes: [" + BY_TOKEN + ", " + REST + "]", pool(0), true);
+
+        assertThat(RouteQueue.name(stages.policy, 0)).isEqualTo("c0@default");
     }
 
     @ParameterizedTest
@@ -106,13 +142,17 @@ class ClusterOfTest {
     void aShortPoolTakesTheFirstServiceAndIsWarnedOfTheOthers() {
         var loaded = read(
                 "routes: [{target: {cluster_of: token, service: http}}, {target: {cluster_of: device, service: hec}}]",
-                "{name: c0, directors: ['10.0.0.1:1']}");
+                pool(0));
 
         assertThat(loaded.warnings()).singleElement().asString().contains("[http] (expected: the service hec");
     }
 
     private static String forEachCluster(IntFunction<String> text) {
         return IntStream.range(0, CLUSTERS).mapToObj(text).collect(Collectors.joining(", "));
+    }
+
+    private static String pool(int number) {
+        return "{name: c" + number + ", directors: ['10.0.0.1:1']}";
     }
 
     private static String anyCluster(int number, Random random) {
