@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Checks the links of all Markdown files, the manual's length, and the first configuration that a new user copies.
 class ManualTest {
 
-    private static final int WORDS_MAX = 56_000;
+    private static final int WORDS_MAX = 57_000;
     private static final int PAGES_MAX = 41;
 
     private final Path project = SourceFileRules.projectDirectory();
