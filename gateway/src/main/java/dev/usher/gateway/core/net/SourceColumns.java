@@ -23,7 +23,7 @@ record SourceColumns(List<Role> roles) {
         START(ADDRESS_WORD + "*(start|starting|first|from|begin)" + ADDRESS_WORD + "*"),
         END(ADDRESS_WORD + "*(end|ending|last|to|stop)" + ADDRESS_WORD + "*"),
         MASK(ADDRESS_WORD + "*(mask|wildcard|length|len|bits)+"),
-        STATE("(is)?(status|state|action|(in)?active|enabled|disabled)"),
+        STATE("(is)?(status|state|action|(in)?active|enabled|disabled|denied|blocked)"),
         /// An address in it is no source.
         LABEL(".*(name|site|location|comment|note|description|remark|reason|gateway|dns|version|firmware|date|vlan)s?"),
         UNKNOWN(".*");
@@ -67,8 +67,38 @@ record SourceColumns(List<Role> roles) {
         return cells;
     }
 
-    /// The cells decide too, since a column `network` may hold names, `cidr` lengths, and `end` dates.
+    /// A column `allowed` may hold sources, or say whether the row counts.
+    Stream<String> states(List<String> row) {
+        return Stream.concat(
+                cells(row, Role.STATE).stream(),
+                cells(row, Role.ADDRESS).stream().filter(cell -> cell.matches("(?i)yes|no|true|false")));
+    }
+
+    /// Leaves out no address, unless its heading says that it is no source.
     List<IpRange> sources(List<String> row) {
+        var words = SourceCells.words(row);
+        if (roles.size() == 1 && words.stream().allMatch(SourceCells::beginsWithAddress)) {
+            return SourceCells.sources(words);
+        }
+        var found = sourcesByRole(row);
+        for (var word : SourceCells.words(cells(row, Role.UNKNOWN))) {
+            if (SourceCells.beginsWithAddress(word)
+                    && !SourceCells.isMask(word)
+                    && !covers(found, SourceCells.parse(word))) {
+                throw SourceCells.severalAddresses(found.getFirst());
+            }
+        }
+        return found;
+    }
+
+    private static boolean covers(List<IpRange> sources, IpRange other) {
+        return sources.stream()
+                .anyMatch(source -> source.first().compareTo(other.first()) <= 0
+                        && source.last().compareTo(other.last()) >= 0);
+    }
+
+    /// The cells decide too, since a column `network` may hold names, `cidr` lengths, and `end` dates.
+    private List<IpRange> sourcesByRole(List<String> row) {
         var addresses = cells(row, Role.PREFIX, Role.ADDRESS, Role.START).stream()
                 .filter(SourceCells::beginsWithAddress)
                 .toList();

@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a list of sources from a file, a command or a paste: a source on each line, comments, and tables as
 /// spreadsheets save them. It leaves out no row but titles and headers, and refuses what can mean two things.
 /// *Confined to one thread.*
 public final class SourceListReader {
-    private static final Pattern STATE =
-            Pattern.compile("(?i)allow(ed)?|permit|deny|denied|drop|reject|(in)?active|(en|dis)abled");
+    private static final Pattern STATE = Pattern.compile(
+            "(?i)allow(ed)?|permit|accept|block(ed)?|deny|denied|drop|reject|(in)?active|(en|dis)abled");
 
     private final SourceRows rows;
     private final int sourcesMax;
@@ -114,10 +115,10 @@ public final class SourceListReader {
         }
         var words = columns == null ? SourceCells.words(row) : row;
         var found = columns == null ? SourceCells.sources(words) : columns.sources(row);
-        checkState(
-                columns == null
-                        ? words.stream().filter(STATE.asMatchPredicate()).toList()
-                        : columns.cells(row, SourceColumns.Role.STATE));
+        checkState(Stream.concat(
+                        SourceCells.words(row).stream().filter(STATE.asMatchPredicate()),
+                        columns == null ? Stream.empty() : columns.states(row))
+                .toList());
         if (sourceRows++ == 0 && header.size() > 1 && header.size() == row.size() && columns == null) {
             // The headings are unknown, perhaps in another language, but they fit the table.
             unlessTitle = null;

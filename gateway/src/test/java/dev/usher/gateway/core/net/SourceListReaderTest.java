@@ -30,6 +30,8 @@ class SourceListReaderTest {
             Network,Subnet Mask,Gateway~10.1.0.0,255.255.0.0,10.1.0.1 => 10.1.0.0/16
             network,cidr~10.1.0.0,24~guests,10.2.0.0/24 => 10.1.0.0/24 10.2.0.0/24
             prefix,network~24,10.1.0.0 => 10.1.0.0/24
+            Blocked networks~10.1.0.0/24, 10.2.0.0/24 => 10.1.0.0/24 10.2.0.0/24
+            network,router,policy~10.1.0.0/24,10.1.0.1,allow => 10.1.0.0/24
             ip,hosts~10.1.0.0,24 => 10.1.0.0
             ip,start,end,vlan~10.1.0.0,2026-01-01,2026-02-01,24 => 10.1.0.0
             site;ipv4;ipv6~Rome, centre;10.0.0.1;2001:db8::1 => 10.0.0.1 2001:db8::1
@@ -64,6 +66,11 @@ class SourceListReaderTest {
             010.0.0.1 => line 1: 010.0.0.1: octet 1
             10.0.0.1~; 10.0.0.2 => line 2: ; can begin a comment
             10.0.0.1,"a~10.0.0.2,"b => line 1: a quote stays open
+            network,policy~10.1.0.0/24,allow~10.2.0.0/24,deny => line 3: another state
+            network,kind~10.1.0.0/24,accept~10.2.0.0/24,block => line 3: another state
+            ip,allowed~10.0.0.1,yes~10.0.0.2,no => line 3: another state
+            network,backup~10.1.0.0/24,10.2.0.0/24 => line 2: 10.1.0.0/24 and a further address
+            start,end~10.0.0.1,10.0.0.9,10.2.0.0/24 => line 2: 10.0.0.1-10.0.0.9 and a further address
             ip,enabled~10.0.0.1,yes~10.0.0.2,no => line 3: another state
             10.0.0.1 allow~10.0.0.2 deny => line 2: another state
             start,end~10.0.0.1,secret => line 2: 10.0.0.1: no end
