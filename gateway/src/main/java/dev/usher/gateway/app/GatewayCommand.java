@@ -47,6 +47,9 @@ import picocli.CommandLine.Parameters;
         })
 final class GatewayCommand extends BaseCommand {
 
+    /// A file of sources that never rests must not prevent a start.
+    private static final int RESTS_MAX = 5;
+
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
@@ -146,17 +149,28 @@ final class GatewayCommand extends BaseCommand {
 
     private LoadedConfig<GatewayConfiguration> loadAtRest(Path file) {
         var loaded = GatewayConfiguration.loadToRun(file);
-        var wait = SourceFileWatcher.waitAtStart(
-                loaded.value().clusters(), context().ticker().epochMillis());
-        if (wait.isZero()) {
-            return loaded;
+        for (int round = 0; round < RESTS_MAX; round++) {
+            var clusters = loaded.value().clusters();
+            var wait =
+                    SourceFileWatcher.waitAtStart(clusters, context().ticker().epochMillis());
+            if (wait.isZero()) {
+                break;
+            }
+            try {
+                context().sleeper().sleep(wait);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+            loaded = GatewayConfiguration.loadToRun(file);
+            // The first wait may be too short to show that a file is only replaced by the same list.
+            if (round > 0
+                    && SourceFileWatcher.filesOf(clusters)
+                            .equals(SourceFileWatcher.filesOf(loaded.value().clusters()))) {
+                break;
+            }
         }
-        try {
-            context().sleeper().sleep(wait);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return GatewayConfiguration.loadToRun(file);
+        return loaded;
     }
 
     private int run(Path file, Runnable afterStop) throws IOException {

@@ -4,22 +4,26 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.shared.SourceFileReader;
 import dev.usher.gateway.core.net.SourceFile;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the list in force for each `sources_file` and `deny_file`, and reads a file again when it changes.
 ///
 /// A file that is being rewritten is a valid list that is too short. So a new source counts at once, but a source
-/// leaves only when the file has been unchanged for [#REST]. Each file fails alone, so that a faulty one holds up no
-/// revocation. *Confined to one thread.*
+/// leaves only when the file has lacked it for [#REST], and was not resized in place since. Each file fails alone,
+/// so that a faulty one holds up no revocation. *Confined to one thread.*
 public final class SourceFileWatcher implements SourceFileReader {
     static final Duration REST = Duration.ofSeconds(3);
 
@@ -35,14 +39,20 @@ public final class SourceFileWatcher implements SourceFileReader {
         watch(clusters);
     }
 
-    /// A starting gateway has no earlier list. So it reads again after this time, if a `deny_file` was just emptied.
+    /// A starting gateway has no earlier list. So it reads again after this time, if a file was just written.
     public static Duration waitAtStart(List<ClusterSettings> clusters, long nowMillis) {
-        return Duration.ofMillis(clusters.stream()
-                .flatMap(cluster -> Stream.ofNullable(cluster.access().denyFile()))
-                .filter(file -> file.sources().isEmpty())
+        return Duration.ofMillis(filesOf(clusters).stream()
                 .mapToLong(file -> REST.toMillis()
                         - Math.abs(nowMillis - file.path().toFile().lastModified()))
                 .reduce(0, Math::max));
+    }
+
+    public static List<SourceFile> filesOf(List<ClusterSettings> clusters) {
+        return clusters.stream()
+                .map(ClusterSettings::access)
+                .flatMap(access -> Stream.concat(
+                        Stream.ofNullable(access.restriction().sourcesFile()), Stream.ofNullable(access.denyFile())))
+                .toList();
     }
 
     /// Watches the files of these clusters, and no others.
@@ -95,12 +105,31 @@ public final class SourceFileWatcher implements SourceFileReader {
                 .toList();
     }
 
+    /// @param key differs when another file was renamed into place
+    private record Extent(@Nullable Object key, long bytes) {
+        static Extent of(Path path) {
+            try {
+                var attributes = Files.readAttributes(path, BasicFileAttributes.class);
+                return new Extent(attributes.fileKey(), attributes.size());
+            } catch (IOException _) {
+                return new Extent(null, 0);
+            }
+        }
+    }
+
     private final class WatchedFile {
         private final boolean mayBeEmpty;
         private SourceFile inForce;
 
-        /// The present content, while sources that it lacks are still in force.
+        /// What the file has held since `restNanos`, while other sources are still in force.
         private @Nullable SourceFile shorter;
+
+        private long restNanos;
+
+        /// The last good content, which was first read at `changedNanos`.
+        private SourceFile content;
+
+        private Extent extent;
 
         private @Nullable String problem;
 
@@ -112,6 +141,8 @@ public final class SourceFileWatcher implements SourceFileReader {
 
         WatchedFile(SourceFile inForce, boolean mayBeEmpty) {
             this.inForce = inForce;
+            this.content = inForce;
+            this.extent = Extent.of(inForce.path());
             this.mayBeEmpty = mayBeEmpty;
         }
 
@@ -120,40 +151,81 @@ public final class SourceFileWatcher implements SourceFileReader {
             // Mended permissions change no other attribute.
             var present =
                     List.of(ConfigurationFileWatcher.fingerprint(inForce.path()), Files.isReadable(inForce.path()));
-            boolean touched = !present.equals(fingerprint);
-            if (touched) {
+            boolean due = unread;
+            if (!present.equals(fingerprint)) {
+                var before = extent;
                 fingerprint = present;
-                changedNanos = nowNanos;
+                extent = Extent.of(inForce.path());
                 unread = true;
-                shorter = null;
+                if (Objects.equals(extent.key, before.key)) {
+                    // Half a line may be a wider block.
+                    due = due && (extent.bytes == before.bytes || endsWithLine());
+                    if (extent.bytes != before.bytes || extent.bytes == 0) {
+                        shorter = null;
+                    }
+                }
             }
-            if (requested ? unread || problem != null : unread && !touched) {
-                readAgain();
-            } else if (shorter != null && nowNanos - changedNanos >= REST.toNanos()) {
+            if (requested ? unread || problem != null : due) {
+                readAgain(nowNanos, requested);
+            }
+            while (!unread && shorter != null && nowNanos - restNanos >= REST.toNanos()) {
                 inForce = shorter;
-                shorter = null;
+                shorter = inForce.equals(content) ? null : content;
+                restNanos = changedNanos;
             }
         }
 
-        private void readAgain() {
+        private boolean endsWithLine() {
+            try (var in = Files.isRegularFile(inForce.path())
+                    ? Files.newInputStream(inForce.path())
+                    : InputStream.nullInputStream()) {
+                in.skipNBytes(extent.bytes - 1);
+                return in.read() == '\n';
+            } catch (IOException _) {
+                return false;
+            }
+        }
+
+        private void readAgain(long nowNanos, boolean requested) {
             unread = false;
             try {
                 var read = SourceFile.read(inForce.path(), mayBeEmpty);
-                problem = null;
-                if (!read.equals(inForce)) {
-                    accept(read);
+                var after = Extent.of(inForce.path());
+                if (!requested && Objects.equals(after.key, extent.key) && after.bytes != extent.bytes) {
+                    unread = true;
+                    return;
                 }
+                problem = null;
+                accept(read, nowNanos);
             } catch (IllegalArgumentException mistake) {
-                problem = mistake.getMessage();
-                LOG.log(Level.WARNING, "the last good list stays in force: {0}", problem);
+                shorter = null;
+                if (requested || !Objects.equals(problem, mistake.getMessage())) {
+                    problem = mistake.getMessage();
+                    LOG.log(Level.WARNING, "the last good list stays in force: {0}", problem);
+                }
             }
         }
 
-        private void accept(SourceFile read) {
+        private void accept(SourceFile read, long nowNanos) {
+            if (!read.equals(content)) {
+                content = read;
+                changedNanos = nowNanos;
+            }
+            if (read.equals(inForce)) {
+                shorter = null;
+                return;
+            }
             var both = read.sources().withRestOf(inForce.sources());
             // A file that never rests would let the list grow without end.
             boolean waits = both.size() > read.sources().size() && both.size() <= 2 * SourceFile.SOURCES_MAX;
-            shorter = waits ? read : null;
+            if (!waits) {
+                shorter = null;
+            } else if (shorter == null) {
+                shorter = read;
+                restNanos = nowNanos;
+            } else {
+                shorter = new SourceFile(read.path(), read.sources().withRestOf(shorter.sources()));
+            }
             inForce = waits ? new SourceFile(read.path(), both) : read;
         }
     }

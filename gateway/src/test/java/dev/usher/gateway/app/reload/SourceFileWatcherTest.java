@@ -10,6 +10,8 @@ import dev.usher.gateway.core.net.IpRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,17 +75,38 @@ class SourceFileWatcherTest {
     }
 
     @Test
-    void aStartWaitsOnlyForADenyFileThatWasJustEmptied() throws IOException {
-        assertThat(SourceFileWatcher.waitAtStart(
-                        load().clusters(), denied.toFile().lastModified()))
-                .isZero();
+    void aStartWaitsOnlyForAFileThatWasJustWritten() throws IOException {
+        long written = Files.writeString(denied, "10.0.0.1\n").toFile().lastModified();
 
-        long emptied = Files.writeString(denied, "").toFile().lastModified();
-
-        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), emptied + 1000))
+        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), written + 1000))
                 .hasSeconds(2);
-        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), emptied + 4000))
+        assertThat(SourceFileWatcher.waitAtStart(load().clusters(), written + 4000))
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 8})
+    void aFileThatIsReplacedAgainAndAgainRevokes(int checksBetween) throws IOException {
+        for (int check = 0; check < 20; check++) {
+            if (check % checksBetween == 0) {
+                var next = Files.writeString(folder.resolve("next"), "192.0.2.1\n198.51.100." + check);
+                Files.move(next, allowed, StandardCopyOption.ATOMIC_MOVE);
+            }
+            watcher.check(false);
+            time.advance(Duration.ofMillis(250));
+        }
+
+        assertThat(inForce(allowed)).contains("192.0.2.1").doesNotContain("10.0.0.0/8");
+    }
+
+    @Test
+    void aFileThatKeepsGrowingIsReadOnlyAtTheEndOfALine() throws IOException {
+        for (var part : List.of("192.0", ".2.0/2", "4\n")) {
+            Files.writeString(allowed, part, StandardOpenOption.APPEND);
+            watcher.check(false);
+        }
+
+        assertThat(inForce(allowed)).containsExactly("10.0.0.0/8", "192.0.2.0/24");
     }
 
     private void pass(Duration duration) {
