@@ -98,6 +98,7 @@ final class ManifestPlanner {
         }
         if (entry.kind() == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, JsonObject.of());
+            ResourceSettings.dropNeedlessDeny(body, JsonObject.of());
         }
         var awaited = new ArrayList<String>();
         var result = JsonObject.of();
@@ -176,6 +177,7 @@ final class ManifestPlanner {
         if (kind == ResourceKind.CLUSTER) {
             completeDirectors(entry, body, current);
             ResourceSettings.resolvePorts(body);
+            ResourceSettings.dropNeedlessDeny(body, current);
         }
         var result = dryRun(entry, current, body);
         var after = ResourceSettings.of(kind, result);

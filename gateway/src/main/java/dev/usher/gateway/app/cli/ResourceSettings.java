@@ -123,6 +123,17 @@ final class ResourceSettings {
                 : JsonObject.of();
     }
 
+    /// Drops an empty `deny` where there is none to clear, as an older gateway would refuse the key.
+    ///
+    /// @param current empty for a new cluster
+    static void dropNeedlessDeny(JsonObject cluster, JsonObject current) {
+        if (cluster.getValue("access") instanceof JsonObject access
+                && (access.getValue("deny") == null || JsonArray.of().equals(access.getValue("deny")))
+                && !current.getJsonObject("access", JsonObject.of()).containsKey("deny")) {
+            access.remove("deny");
+        }
+    }
+
     /// Gives the port of a cluster to those of its Directors that have `port: null`.
     static void resolvePorts(JsonObject cluster) {
         AdminApiClient.objects(cluster, "directors").stream()

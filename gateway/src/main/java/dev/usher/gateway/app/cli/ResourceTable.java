@@ -56,13 +56,13 @@ final class ResourceTable {
                         .put("FROM", scope(object.getJsonArray("sources")));
             case ACTIVITY ->
                 new JsonObject()
-                        .put("ID", object.getValue("id"))
                         .put("WHEN", object.getValue("created_at"))
                         .put("WHO", object.getValue("user"))
                         .put("FROM", object.getValue("user_ip"))
                         .put("WHAT", object.getValue("action"))
                         .mergeIn(cells(object, "object"))
-                        .put("DESCRIPTION", startOf(object.getString("description", "")));
+                        .put("DESCRIPTION", startOf(object.getString("description", "")))
+                        .put("ID", object.getValue("id"));
             case INCIDENT -> IncidentPrinter.row(object);
             case STATUS -> object;
             case GATEWAY -> GatewayPrinter.gatewayRow(object);

@@ -65,7 +65,7 @@ public final class ReloadCommand extends BaseCommand {
             return preview(gateway.preview(file));
         }
         var limit = SocketHandover.START_TIMEOUT.plus(settings.warmUpLimit());
-        var status = gateway.status();
+        var status = statusOf(gateway);
         var differences = orReplace ? differences(status) : List.<String>of();
         if (!differences.isEmpty()) {
             return replace(gateway, differences, limit);
@@ -87,6 +87,16 @@ public final class ReloadCommand extends BaseCommand {
                         ? replace(gateway, result.lines(), limit)
                         : refuse(result, " With --or-replace a new process applies it, and no client is refused.");
         };
+    }
+
+    private CommandSocketClient.Status statusOf(CommandSocketClient gateway) throws IOException {
+        try {
+            return gateway.status();
+        } catch (IOException noGateway) {
+            // No gateway checks the file, whose mistakes have an exit code of their own.
+            GatewayConfiguration.load(file);
+            throw noGateway;
+        }
     }
 
     private int preview(JsonObject answer) {
