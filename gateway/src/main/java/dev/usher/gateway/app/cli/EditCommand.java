@@ -35,6 +35,7 @@ final class EditCommand extends NamedObjectsCommand {
 
         var reader = reader();
         var object = reader.named(kind, names).getFirst();
+        apiClient().skipLockoutPreviews();
         // Learns before anything is typed whether this user can change this object.
         long revision = Objects.requireNonNullElse(object.getLong("revision"), 1L);
         apiClient().send("PATCH", kind.path(object) + "?dry_run=true", JsonObject.of(), revision);

@@ -97,6 +97,13 @@ abstract class ManifestCommand extends ApiCommand {
                                 change -> LockoutPrinter.format(change.dryRun()).lines())
                         .forEach(this::noteOnce);
             }
+            if (changes.stream().anyMatch(change -> change.dryRun().getValue(LockoutPrinter.FIELD) != null)
+                    && changes.stream()
+                                    .filter(change -> !change.difference().isEmpty())
+                                    .count()
+                            > 1) {
+                note("Each object was judged alone, so it is unknown whom their combination would refuse.");
+            }
             return text.isEmpty() ? 0 : 1;
         }
     }
@@ -115,6 +122,8 @@ abstract class ManifestCommand extends ApiCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
             var client = apiClient();
+            // An urgent revocation must not wait.
+            client.skipLockoutPreviews();
             var changes = plan(client);
             if (format == Format.TABLE) {
                 print(JsonObject.of(), _ -> difference(changes));

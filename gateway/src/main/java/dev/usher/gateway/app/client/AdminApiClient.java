@@ -6,6 +6,7 @@ import dev.usher.foundation.configreader.TypedText;
 import dev.usher.foundation.crypto.JdkTls;
 import dev.usher.foundation.pem.KeyFile;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.control.lockout.LockoutPreview;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -47,6 +48,7 @@ public final class AdminApiClient implements AutoCloseable {
     private @Nullable OwnGateway own;
 
     private Duration responseTimeout = TIMEOUT_DEFAULT;
+    private boolean previewsLockouts = true;
 
     /// @param credential the headers that authenticate a request
     /// @param tls null to trust Java's authorities
@@ -128,6 +130,11 @@ public final class AdminApiClient implements AutoCloseable {
     /// Sets the time for each later request, from connecting to the last byte of its response.
     public void setResponseTimeout(Duration timeout) {
         responseTimeout = timeout;
+    }
+
+    /// Later dry runs only check their change, and so wait for no other gateway.
+    public void skipLockoutPreviews() {
+        previewsLockouts = false;
     }
 
     /// Starts a login session and returns its credential.
@@ -274,6 +281,9 @@ public final class AdminApiClient implements AutoCloseable {
         credential.forEach((name, value) -> builder.header(name, escapeLine(value)));
         if (body != null) {
             builder.header("Content-Type", "application/json");
+        }
+        if (!previewsLockouts) {
+            builder.header("Prefer", LockoutPreview.UNWANTED);
         }
         if (revision != null) {
             builder.header("If-Match", "\"" + revision + "\"");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Whom a change would lock out at all gateways, as the API and the command line show it. *Immutable.*
 ///
 /// @param recentCount those that were served in the last minute
-/// @param complete whether all gateways have answered, with a verdict on each sender that they have served
+/// @param complete whether all running gateways have judged each sender that they have served since their start
 /// @param sinceEpochMillis when the shortest memory begins; null if all cover a whole day
 /// @param notes a sentence for each thing that is not known
 /// @param senders the busiest; null for a user who may not see them
@@ -34,6 +34,9 @@ public record LockoutPreview(
         String detail,
         List<String> notes,
         @OmittedIfNull @Nullable List<NamedSender> senders) {
+    /// In the header `Prefer`, it asks for a dry run without a preview. Older gateways would refuse a parameter.
+    public static final String UNWANTED = "lockout=none";
+
     static final int LISTED_MAX = 500;
 
     /// @param device null unless one is registered with its address
@@ -148,10 +151,12 @@ public record LockoutPreview(
         answers.answered().forEach((gateway, lockouts) -> {
             var since = lockouts.sinceEpochMillis();
             if (since != null) {
-                notes.add("Gateway " + gateway.name() + " remembers senders only since its process started, at "
+                notes.add("Gateway " + gateway.name()
+                        + " remembers senders only since its process or its newest listener started, at "
                         + Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS) + ".");
             }
         });
+        answers.stopped().forEach(name -> notes.add("Gateway " + name + " has stopped, so its senders are unknown."));
         return notes;
     }
 

@@ -39,7 +39,9 @@ final class LockoutQuestions {
         var id = self + " " + ++asked;
         try {
             var answers = read(id);
-            return isAwaited(answers) ? askAndAwait(id, rows) : answers;
+            var last = isAwaited(answers) ? askAndAwait(id, rows) : answers;
+            addStopped(last);
+            return last;
         } catch (CompletionException problem) {
             if (problem.getCause() instanceof StoreUnavailableException) {
                 return new GatewayAnswers(true);
@@ -58,6 +60,16 @@ final class LockoutQuestions {
         } while (isAwaited(answers) && ticker.nanos() - startNanos < WAIT.toNanos());
         write("");
         return answers;
+    }
+
+    private void addStopped(GatewayAnswers answers) {
+        var names = answers.stopped();
+        store.read(transaction -> transaction.gatewayReports().heartbeats(Duration.ofDays(1)))
+                .join()
+                .forEach(heartbeat -> names.add(heartbeat.gateway().name()));
+        names.remove(self.name());
+        names.removeAll(answers.unanswered().keySet());
+        answers.answered().keySet().forEach(gateway -> names.remove(gateway.name()));
     }
 
     private static boolean isAwaited(GatewayAnswers answers) {

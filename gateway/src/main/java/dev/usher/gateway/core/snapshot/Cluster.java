@@ -106,6 +106,11 @@ public record Cluster(
         this(name, enabled, directors, allowList, null, tokensRequired, tokens, issuers, policies, services);
     }
 
+    public Cluster asEnabled() {
+        return new Cluster(
+                name, true, directors, allowList, denyList, tokensRequired, tokens, issuers, policies, services);
+    }
+
     public boolean denies(IpAddress source) {
         return denyList != null && denyList.contains(source);
     }

@@ -87,6 +87,10 @@ final class Admission {
         }
     }
 
+    boolean isUnchecked() {
+        return unchecked != null;
+    }
+
     boolean isSeenInThisStep() {
         return seen;
     }

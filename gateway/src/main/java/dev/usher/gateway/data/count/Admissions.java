@@ -2,12 +2,12 @@ package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.RoutedExchange;
+import dev.usher.gateway.core.exchange.UncheckedTokens;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.DeviceStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class Admissions {
     static final long KEPT_NANOS = TimeUnit.DAYS.toNanos(1);
 
+    /// For one address. Anybody can make up such tokens.
+    private static final int UNCHECKED_MAX = 64;
+
     private final ConcurrentHashMap<Admission, Admission> all = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<IpAddress, Integer> uncheckedCounts = new ConcurrentHashMap<>();
     private final int sizeMax;
     private volatile long clockNanos;
     private volatile long overflowNanos = -KEPT_NANOS;
@@ -36,8 +40,13 @@ final class Admissions {
         if (admission == null
                 || admission.forgotten
                 || !admission.isSameAs(routed, exchange.token(), exchange.unchecked())) {
-            admission = findOrAdd(
-                    address, new Admission(routed.source(), routed, exchange.token(), exchange.unchecked()), true);
+            var fresh = new Admission(routed.source(), routed, exchange.token(), exchange.unchecked());
+            if (fresh.isUnchecked()
+                    && uncheckedCounts.getOrDefault(fresh.source, 0) >= UNCHECKED_MAX
+                    && !all.containsKey(fresh)) {
+                fresh = new Admission(routed.source(), routed, exchange.token(), UncheckedTokens.FURTHER);
+            }
+            admission = findOrAdd(address, fresh, true);
         }
         admission.note(requests);
     }
@@ -60,7 +69,10 @@ final class Admissions {
             found.updateFrom(fresh);
         } else if (isFirst || all.size() < sizeMax) {
             fresh.begin(clockNanos, ofAgent);
-            found = Objects.requireNonNullElse(all.putIfAbsent(fresh, fresh), fresh);
+            found = all.computeIfAbsent(fresh, added -> {
+                countUnchecked(added, 1);
+                return added;
+            });
         } else {
             onOverflow();
             return fresh;
@@ -102,8 +114,17 @@ final class Admissions {
         }
     }
 
+    private void countUnchecked(Admission admission, int change) {
+        if (admission.isUnchecked()) {
+            uncheckedCounts.merge(admission.source, change, (count, more) -> count + more == 0 ? null : count + more);
+        }
+    }
+
     private void forget(Admission admission) {
-        all.remove(admission);
+        var removed = all.remove(admission);
+        if (removed != null) {
+            countUnchecked(removed, -1);
+        }
         admission.forgotten = true;
     }
 

@@ -6,7 +6,6 @@ import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.status.ListenerDevices;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /// What each Device has sent to this gateway, by listener and source address. Each listener has a limit of its own, so
 /// that forged UDP sources take no room from another listener. *Thread-safe.*
@@ -14,15 +13,11 @@ public final class DeviceAccounts {
 
     private final int accountsPerListenerMax;
     private final Ticker ticker;
-    private final long startNanos;
-    private final long startEpochMillis;
     private final ConcurrentHashMap<ListenerName, SenderTable> tables = new ConcurrentHashMap<>();
 
     public DeviceAccounts(int accountsPerListenerMax, Ticker ticker) {
         this.accountsPerListenerMax = accountsPerListenerMax;
         this.ticker = ticker;
-        this.startNanos = ticker.nanos();
-        this.startEpochMillis = ticker.epochMillis();
     }
 
     /// The account of a Device, which is kept at least until [DeviceAccount#release]. Without room for it, one that
@@ -42,11 +37,6 @@ public final class DeviceAccounts {
     /// The same for one listener.
     public ListenerDevices read(ListenerName listener) {
         return table(listener).read();
-    }
-
-    /// When this process began to remember senders; null once that is longer ago than it remembers them.
-    public @Nullable Long startEpochMillisIfRecent() {
-        return ticker.nanos() - startNanos < Admissions.KEPT_NANOS ? startEpochMillis : null;
     }
 
     public SenderTable table(ListenerName listener) {

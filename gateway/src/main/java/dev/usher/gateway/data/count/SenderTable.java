@@ -41,6 +41,8 @@ public final class SenderTable {
     private final int accountsMax;
     private final Ticker ticker;
     private final SteadyClock wallClock;
+    private final long startNanos;
+    private final long startEpochMillis;
 
     /// Concurrent, so that readers need no lock.
     private final ConcurrentHashMap<IpAddress, Entry> entries = new ConcurrentHashMap<>();
@@ -67,6 +69,13 @@ public final class SenderTable {
         this.admissions = new Admissions(accountsMax + AGENTS_MAX);
         this.ticker = ticker;
         this.wallClock = new SteadyClock(ticker);
+        this.startNanos = ticker.nanos();
+        this.startEpochMillis = ticker.epochMillis();
+    }
+
+    /// When it began to remember senders; null once that is longer ago than it remembers them.
+    public @Nullable Long startEpochMillisIfRecent() {
+        return ticker.nanos() - startNanos < Admissions.KEPT_NANOS ? startEpochMillis : null;
     }
 
     synchronized DeviceAccount acquire(IpAddress source) {

@@ -6,11 +6,13 @@ import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.config.listener.UdpListenerSettings;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.exchange.UncheckedTokens;
 import dev.usher.gateway.core.lockout.Lockouts;
 import dev.usher.gateway.core.lockout.Lockouts.RefusedSender;
 import dev.usher.gateway.core.lockout.ProposedChange;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.count.RememberedSender;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the remembered senders that this gateway admits now, and would refuse after a change. It visits all of them,
@@ -38,6 +41,8 @@ public final class LockoutSearch {
             "token_header");
 
     private final ProposedChange change;
+    private final ConfigurationSnapshot enabledBefore;
+    private final ConfigurationSnapshot enabledAfter;
     private final long nowMillis;
     private final List<RefusedSender> refused = new ArrayList<>();
     private final Set<SenderAt> admitted = new HashSet<>();
@@ -50,16 +55,20 @@ public final class LockoutSearch {
 
     private LockoutSearch(ProposedChange change, long nowMillis) {
         this.change = change;
+        this.enabledBefore = withAllEnabled(change.before().snapshot());
+        this.enabledAfter = withAllEnabled(change.after().snapshot());
         this.nowMillis = nowMillis;
     }
 
     public static Lockouts run(ProposedChange change, DeviceAccounts senders, long nowMillis) {
         var search = new LockoutSearch(change, nowMillis);
         boolean overflowed = false;
+        var starts = new ArrayList<Long>();
         for (var listener : change.before().listeners()) {
             var table = senders.table(listener.name());
             search.judgeAll(listener, table.remembered());
             overflowed |= table.hasOverflowed();
+            Stream.ofNullable(table.startEpochMillisIfRecent()).forEach(starts::add);
         }
         var all = RefusedSender.merge(search.refused.stream());
         return new Lockouts(
@@ -67,7 +76,7 @@ public final class LockoutSearch {
                 search.admitted.size(),
                 search.unjudged.values().stream()
                         .collect(Collectors.groupingBy(reason -> reason, Collectors.counting())),
-                senders.startEpochMillisIfRecent(),
+                starts.stream().max(Comparator.naturalOrder()).orElse(null),
                 overflowed || all.size() > Lockouts.REFUSED_MAX);
     }
 
@@ -76,18 +85,27 @@ public final class LockoutSearch {
         var changedKeys = next == null ? "" : unjudgedKeys(listener, next);
         for (var sender : senders) {
             var before = new RememberedRun(change.before().snapshot(), listener, sender, nowMillis).run();
-            if (before.isRefused()) {
-                continue;
-            }
             var token = sender.token();
             var who = new SenderAt(
                     listener.name(),
                     sender.source(),
                     token == null ? null : token.name().value());
+            if (before.isRefused()) {
+                if (isRefusedOnceEnabled(sender, listener, next)) {
+                    unjudged.put(
+                            who,
+                            "their cluster is disabled now, but after this change enabling it would not admit them");
+                }
+                continue;
+            }
             admitted.add(who);
             var after =
                     next == null ? null : new RememberedRun(change.after().snapshot(), next, sender, nowMillis).run();
-            if (after == null || after.isRefused()) {
+            if (after != null
+                    && UncheckedTokens.FURTHER.equals(sender.unchecked())
+                    && after.refusals().contains(RejectionCause.TOKEN_UNKNOWN)) {
+                unjudged.put(who, "an address has offered more tokens than are remembered");
+            } else if (after == null || after.isRefused()) {
                 refuse(
                         who,
                         sender,
@@ -106,6 +124,23 @@ public final class LockoutSearch {
                                 + " match by host, path, method or header, which are not remembered");
             }
         }
+    }
+
+    private boolean isRefusedOnceEnabled(
+            RememberedSender sender, ListenerSettings listener, @Nullable ListenerSettings next) {
+        return !new RememberedRun(enabledBefore, listener, sender, nowMillis)
+                        .run()
+                        .isRefused()
+                && (next == null
+                        || new RememberedRun(enabledAfter, next, sender, nowMillis)
+                                .run()
+                                .isRefused());
+    }
+
+    private static ConfigurationSnapshot withAllEnabled(ConfigurationSnapshot snapshot) {
+        var clusters = new HashMap<>(snapshot.clusters());
+        clusters.replaceAll((_, cluster) -> cluster.asEnabled());
+        return new ConfigurationSnapshot(snapshot.version(), snapshot.listeners(), clusters, snapshot.complete());
     }
 
     private void refuse(SenderAt who, RememberedSender sender, ListenerSettings listener, RejectionCause cause) {

@@ -247,6 +247,41 @@ class LockoutPreviewIT {
                 .outWithCode(0);
     }
 
+    @Test
+    void diffSaysThatItJudgesEachObjectAlone() throws IOException {
+        var yaml = "clusters: [{name: stored, enabled: false}]\ndevices: [{name: switch-1, address: 127.2.0.10}]";
+
+        assertThat(manifest("diff", yaml).err()).contains("combination");
+    }
+
+    @Test
+    void applyAsksForNoPreviewAndADisabledClusterKeepsItsSenders() throws IOException {
+        var applied = manifest("apply", "clusters: [{name: stored, enabled: false}]");
+        var narrowed = manifest("diff", "clusters: [{name: stored, access: {deny: [127.2.1.1]}}]");
+        var harmless = manifest("diff", "clusters: [{name: stored, access: {deny: [127.9.9.9]}}]");
+        manifest("apply", "clusters: [{name: stored, enabled: true}]").outWithCode(0);
+        new SampleAgent("127.2.1.1", agents, "/stored", "").awaitServed();
+
+        assertThat(narrowed.out()).contains("1 sender", "disabled now");
+        assertThat(harmless.out()).doesNotContain("disabled now");
+        assertThat(applied.outWithCode(0)).doesNotContain("refuse");
+    }
+
+    @Test
+    void aFaultyFileIsReportedAlsoWithoutAGateway(@TempDir Path other) throws IOException {
+        var yaml = "version: 1\ngateway: {name: absent, data_dir: '" + other + "'}\nlisteners: 7";
+        var file = Files.writeString(other.resolve("gateway.yaml"), yaml);
+
+        assertThat(CommandResult.of(Map.of(), "reload", file.toString()).code()).isEqualTo(78);
+    }
+
+    @Test
+    void theIdToRevertFollowsTheOtherColumns() {
+        assertThat(CommandResult.of(gateway.commandEnvironment(), "get", "activity")
+                        .outWithCode(0))
+                .containsPattern("^WHEN .* DESCRIPTION +ID\n");
+    }
+
     private String preview(String old, String next) throws IOException {
         return dryRun(old, next).outWithCode(0);
     }

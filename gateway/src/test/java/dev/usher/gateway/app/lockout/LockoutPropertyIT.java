@@ -84,7 +84,7 @@ class LockoutPropertyIT {
         assertThat(served.stream().filter(agent -> !agent.isServed()).map(SampleAgent::address))
                 .as(preview + yaml)
                 .containsExactlyInAnyOrderElementsOf(named);
-        assertThat(preview).doesNotContain("did not judge");
+        assertThat(preview).doesNotContainPattern("did not judge \\d+ senders?: (?!their cluster is disabled now)");
         return named;
     }
 

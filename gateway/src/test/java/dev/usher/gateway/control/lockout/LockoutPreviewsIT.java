@@ -113,6 +113,21 @@ class LockoutPreviewsIT {
         }
     }
 
+    @Test
+    void aGatewayThatWasStoppedIsNamed() {
+        var verdict = "{\"stopped\": true, \"findings\": [], \"listeners\": []}";
+        store.writeInternalState(transaction -> {
+                    transaction.gatewayReports().putOverview(OTHER, "verdict", verdict, Duration.ofMinutes(1));
+                    return true;
+                })
+                .join();
+
+        var preview = ask();
+
+        assertThat(preview.detail()).doesNotContain("last day");
+        assertThat(preview.notes()).singleElement().asString().contains("other has stopped");
+    }
+
     private void respond(Function<ProposedRows, Lockouts> search) {
         new LockoutResponder(store, OTHER, ticker, search).start(Timers.on(thread));
         Eventually.holds(

@@ -6,6 +6,7 @@ import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.UncheckedTokens;
+import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Cluster;
@@ -70,9 +71,24 @@ class SenderTableTest {
     }
 
     @Test
-    void anAddressWithEverNewCredentialsReachesALimitAndHidesNoOther() {
-        var routed = SampleExchanges.routed(POLICY, CLUSTER, IpAddress.v4(2));
+    void anAddressWithEverNewCredentialsDoesNotFillTheTable() {
+        var routed = SampleExchanges.routed(POLICY, CLUSTER, STEADY);
+        for (int day = 0; day < 2; day++) {
+            for (int i = 1; i < 1_000; i++) {
+                var offered = new UncheckedTokens(List.of(new TokenDigest(i, day, 0, 0)), false);
+                senders.onAgentServed(new AuthenticatedExchange(routed, null, offered), 1, true);
+            }
+
+            assertThat(senders.remembered().size()).isEqualTo(65);
+            assertThat(senders.hasOverflowed()).isFalse();
+            pass((int) Duration.ofDays(1).dividedBy(ListenerFigures.STEP) + 1);
+        }
+    }
+
+    @Test
+    void manyAddressesWithManyCredentialsReachALimitAndHideNoOther() {
         for (int i = 0; i < 20_000; i++) {
+            var routed = SampleExchanges.routed(POLICY, CLUSTER, IpAddress.v4(2 + i % 1_000));
             var offered = new UncheckedTokens(List.of(new TokenDigest(i, 0, 0, 0)), false);
             senders.onAgentServed(new AuthenticatedExchange(routed, null, offered), 1, true);
         }
@@ -133,6 +149,17 @@ class SenderTableTest {
         time.stepWallClock(Duration.ofHours(1));
 
         assertThat(senders.silent()).map(SilentSender::lastSeenEpochMillis).containsExactly(3_600_000L);
+    }
+
+    @Test
+    void theMemoryOfANewListenerIsShortInAnOldProcess() {
+        var accounts = new DeviceAccounts(1, time);
+        var old = accounts.table(SampleFigures.LISTENER);
+        time.advance(Duration.ofDays(2));
+
+        assertThat(old.startEpochMillisIfRecent()).isNull();
+        assertThat(accounts.table(new ListenerName("renamed")).startEpochMillisIfRecent())
+                .isEqualTo(time.epochMillis());
     }
 
     private void sendAsAgent(IpAddress source) {

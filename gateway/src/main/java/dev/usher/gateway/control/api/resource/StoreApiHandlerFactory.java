@@ -52,6 +52,7 @@ public record StoreApiHandlerFactory(Vertx vertx, @Nullable StoreApiDependencies
     private Future<ApiResponse> withLockout(ApiRequest request, ChangeResult<?> result, ApiResponse response) {
         record Previewed(LockoutPreview lockout) {}
         if (request.dryRun()
+                && !request.headers().contains("Prefer", LockoutPreview.UNWANTED, true)
                 && result instanceof ChangeResult.Done<?> done
                 && !done.rows().equals(ProposedRows.NONE)
                 && response instanceof JsonResponse json) {

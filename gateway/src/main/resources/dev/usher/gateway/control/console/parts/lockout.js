@@ -4,7 +4,7 @@ import { duration, number } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
 import { muted, notice, table } from '../ui/elements.js';
-import { openDialog } from '../ui/overlays.js';
+import { addToToast, openDialog } from '../ui/overlays.js';
 
 /**
  * @typedef {object} Sender
@@ -58,13 +58,17 @@ export function lockoutNotice(lockout) {
 }
 
 /**
- * Asks first if the change would refuse a sender, or might; otherwise saves at once.
+ * Asks first if the change would refuse a sender, or might; otherwise saves at once, and notes a short memory.
  *
  * @param {Lockout | undefined} lockout
  * @param {() => unknown} save
  */
-export function confirmLockout(lockout, save) {
-  if (!needsAttention(lockout)) return save();
+export async function confirmLockout(lockout, save) {
+  if (!needsAttention(lockout)) {
+    const saved = await save();
+    if (lockout?.notes.length) addToToast('The preview of refused senders covered less than a day.');
+    return saved;
+  }
   return openDialog({
     title: lockout?.count ? 'Lock out senders?' : 'Save without a full preview?',
     body: () => lockoutNotice(lockout),

@@ -1,11 +1,11 @@
 // The dialogs that create, import, change and rotate access tokens.
 import { send } from '../api.js';
 import { count, time } from '../format.js';
-import { html } from '../lit.js';
+import { html, nothing } from '../lit.js';
 import { field } from '../ui/form.js';
 import { openDialog, toast } from '../ui/overlays.js';
 import { EXPIRIES } from './cluster-fields.js';
-import { confirmLockout, dryRun } from './lockout.js';
+import { confirmLockout, dryRun, pendingLockout } from './lockout.js';
 import { readAttributes, readTokens } from './typed-tokens.js';
 
 /**
@@ -81,22 +81,29 @@ export const askToEditToken = (path, token) =>
  * @param {Token} token
  * @param {Set<object>} created
  */
-export const askToRotate = (path, { id, name }, created) =>
-  openDialog({
+export function askToRotate(path, { id, name }, created) {
+  const url = `${path}/${encodeURIComponent(id)}`;
+  /** @type {(() => unknown) | undefined} */
+  let preview;
+  // To end now refuses the same senders as a revocation.
+  const previewOfEnd = () => (preview ??= pendingLockout(dryRun('DELETE', url)))();
+  return openDialog({
     title: `Rotate ${name}?`,
     values: { '/overlap': '168h' },
     body: (/** @type {Form} */ form) => html`
       <p>A new token takes its name, scope, attributes and limit. The list shows who still uses the old one.</p>
       ${field(form, '/overlap', 'The old token ends', { options: OVERLAPS })}
+      ${form.get('/overlap') === '0s' ? previewOfEnd() : nothing}
     `,
     confirm: `Rotate ${name}`,
     async run(/** @type {Form} */ form) {
       const body = { overlap: form.get('/overlap') };
-      const token = await send('POST', `${path}/${encodeURIComponent(id)}/rotate`, { body });
+      const token = await send('POST', `${url}/rotate`, { body });
       created.add(token);
       toast(`${name} is rotated. End of the old token: ${time(token.replaces.expires_at)}`);
     },
   });
+}
 
 /** @param {Form} form */
 const scopeFields = (form) => html`

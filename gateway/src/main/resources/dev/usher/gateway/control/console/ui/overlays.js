@@ -45,12 +45,20 @@ export function toast(text, offer) {
   redraw();
 }
 
-function toastTemplate({ text, offer }) {
+/** @param {string} note is shown beside the present message */
+export function addToToast(note) {
+  if (message) message = { ...message, note };
+  else toast(note);
+  redraw();
+}
+
+function toastTemplate({ text, note, offer }) {
   const accept = () => {
     toast(null);
     perform(offer.run);
   };
-  return html`<div class="toast">${text}${offer ? button(offer.label, accept, 'quiet') : nothing}</div>`;
+  const words = note ? html`<div><span>${text}</span><br /><span class="muted">${note}</span></div>` : text;
+  return html`<div class="toast">${words}${offer ? button(offer.label, accept, 'quiet') : nothing}</div>`;
 }
 
 /** Items are `{label, run, apart}`; false ones are left out. With `rowName` it is the small button of a table's row. */
