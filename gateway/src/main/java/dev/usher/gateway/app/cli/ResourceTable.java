@@ -61,8 +61,8 @@ final class ResourceTable {
                         .put("FROM", object.getValue("user_ip"))
                         .put("WHAT", object.getValue("action"))
                         .mergeIn(cells(object, "object"))
-                        .put("DESCRIPTION", startOf(object.getString("description", "")))
-                        .put("ID", object.getValue("id"));
+                        .put("ID", object.getValue("id"))
+                        .put("DESCRIPTION", startOf(object.getString("description", "")));
             case INCIDENT -> IncidentPrinter.row(object);
             case STATUS -> object;
             case GATEWAY -> GatewayPrinter.gatewayRow(object);

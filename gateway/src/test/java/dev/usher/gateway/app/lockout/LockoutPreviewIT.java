@@ -276,10 +276,10 @@ class LockoutPreviewIT {
     }
 
     @Test
-    void theIdToRevertFollowsTheOtherColumns() {
+    void theIdToRevertFollowsTheShortColumns() {
         assertThat(CommandResult.of(gateway.commandEnvironment(), "get", "activity")
                         .outWithCode(0))
-                .containsPattern("^WHEN .* DESCRIPTION +ID\n");
+                .containsPattern("^WHEN .* OBJECT +ID +DESCRIPTION\n");
     }
 
     private String preview(String old, String next) throws IOException {
