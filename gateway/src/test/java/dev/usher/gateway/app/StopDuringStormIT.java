@@ -84,7 +84,8 @@ class StopDuringStormIT {
                     type: pool
                     directors: [{name: one, address: 127.0.0.1, services: {http: %d}}]
                     services: {http: {protocol: http1}}
-                """.formatted(port, CLIENTS, ports.findFree()))
+                """.formatted(
+                                port, CLIENTS, ports.findFree()))
                 .awaitReady();
     }
 }

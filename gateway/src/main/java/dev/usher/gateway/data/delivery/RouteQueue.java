@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.delivery;
 
 import dev.usher.gateway.core.config.listener.ClusterOf;
-
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.snapshot.ListenerPolicy;
 import dev.usher.gateway.data.delivery.spool.Spool;
