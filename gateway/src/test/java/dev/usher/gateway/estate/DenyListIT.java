@@ -40,7 +40,6 @@ class DenyListIT {
     private final LocalPorts ports = new LocalPorts();
     private final int http = ports.findFree();
     private final int tcp = ports.findFree();
-    private final int fallback = ports.findFree();
     private final int udp = ports.findFree();
     private Path allowed;
     private Path denied;
@@ -52,7 +51,8 @@ class DenyListIT {
         allowed = Files.writeString(folder.resolve("allowed.csv"), ALLOWED);
         denied = Files.writeString(folder.resolve("denied.txt"), DENIED);
         director = RecordingDirector.start("director", folder.resolve("events"));
-        gateway = GatewayProcess.start(folder, ports, "{ready_delay: 0s}", """
+        gateway = GatewayProcess.start(
+                        folder, ports, "{ready_delay: 0s}", """
                 listeners:
                   - name: http
                     address: 127.0.0.1:%d
@@ -60,11 +60,7 @@ class DenyListIT {
                     target: {cluster: listed, service: http}
                   - {name: tcp, protocol: tcp, address: "127.0.0.1:%d", target: {cluster: open, service: http}}
                   - {name: udp, protocol: udp, address: "127.0.0.1:%d", target: {cluster: open, service: http}}
-                  - name: fallback
-                    address: 127.0.0.1:%5$d
-                    target: {cluster: down, service: http, fallback: {cluster: open, service: http}}
                 clusters:
-                  - {name: down, directors: ["127.0.0.1:%6$d"]}
                   - name: listed
                     directors: ["127.0.0.1:%4$d"]
                     access:
@@ -74,8 +70,7 @@ class DenyListIT {
                   - name: open
                     directors: ["127.0.0.1:%4$d"]
                     access: {deny: [127.0.0.2], deny_file: denied.txt}
-                """.formatted(
-                                http, tcp, udp, director.port(), fallback, ports.findFree()))
+                """.formatted(http, tcp, udp, director.port()))
                 .awaitReady();
         Eventually.holds(
                 "both lists admit",
@@ -146,13 +141,6 @@ class DenyListIT {
         assertThat(status("127.0.0.4", http, ""))
                 .as("a reload returns when the source has left")
                 .isEqualTo(200);
-    }
-
-    @Test
-    void aFallbackGetsNoSourceThatItDenies() {
-        Eventually.holds("the fallback serves", LIMIT, () -> status("127.0.0.9", fallback, "") == 200);
-
-        assertThat(status("127.0.0.2", fallback, "")).isIn(502, 503);
     }
 
     private String explain(String listener, String source) {

@@ -48,7 +48,7 @@ public final class FallbackRouter {
         var routed = exchange.routed();
         var fallback = routed.target().fallback();
         var cluster = fallback == null ? null : clusters.enabledCluster(fallback.cluster());
-        if (fallback == null || cluster == null || cluster.cluster().denies(routed.source())) {
+        if (fallback == null || cluster == null) {
             return exchange;
         }
         boolean used = bound == null
@@ -115,16 +115,14 @@ public final class FallbackRouter {
         return lines;
     }
 
-    /// `routed` at its fallback, whatever the switch says; null if it is there already, or none is up for its source.
+    /// `routed` at its fallback, whatever the switch says; null if it is there already, or if none is up.
     public @Nullable RoutedExchange forRetry(RoutedExchange routed) {
         var fallback = routed.fallbackFrom() == null ? routed.target().fallback() : null;
         if (fallback == null || availability(fallback) != Availability.UP) {
             return null;
         }
         var cluster = Objects.requireNonNull(clusters.enabledCluster(fallback.cluster()));
-        return cluster.cluster().denies(routed.source())
-                ? null
-                : routed.toFallback(cluster.cluster(), fallback.service());
+        return routed.toFallback(cluster.cluster(), fallback.service());
     }
 
     /// Whether `exchange` is at a fallback that gets no new traffic of its sender.

@@ -308,7 +308,6 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
         var access = before.toFirst(currentOrLast(before.accessCluster()));
         var token = previous.token();
         boolean admitted = currentOrLast(before.cluster()).enabled()
-                && !currentOrLast(before.cluster()).denies(before.source())
                 && access.cluster().enabled()
                 && checkAccess(access, new PresentedToken.Known(token), listener.ticker.epochMillis())
                         instanceof Passed(AuthenticatedExchange(var _, var current, var _))
