@@ -149,7 +149,7 @@ public record Cluster(
         return services.getOrDefault(service, Service.DEFAULT);
     }
 
-    boolean hasDirectorWith(ServiceName service) {
+    public boolean hasDirectorWith(ServiceName service) {
         var discover = policies.discover();
         return discover != null
                 ? discover.serviceNames().contains(service)

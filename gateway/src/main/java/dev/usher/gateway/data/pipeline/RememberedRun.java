@@ -61,12 +61,22 @@ final class RememberedRun extends AccessStages {
         boolean needsJwtCheck = false;
         do {
             switch (runStages(policy, sender.source(), request, PresentedToken.Known.NONE, null)) {
+                case Passed(var passed)
+                when lacksService(passed.routed()) -> refusals.add(RejectionCause.NO_HEALTHY_DIRECTOR);
                 case Passed<?> _ -> mayPass = true;
                 case Rejected<?> rejected when needsJwtCheck(rejected) -> needsJwtCheck = true;
                 case Rejected<?> rejected -> refusals.add(rejected.cause());
             }
         } while (request.guessAgain());
         return new Outcomes(mayPass, refusals, needsJwtCheck);
+    }
+
+    /// A cluster that another gateway proposes comes without its Directors.
+    private static boolean lacksService(RoutedExchange routed) {
+        var cluster = routed.cluster();
+        boolean knowsServices =
+                !cluster.directors().isEmpty() || cluster.policies().discover() != null;
+        return knowsServices && routed.target().fallback() == null && !cluster.hasDirectorWith(routed.service());
     }
 
     private boolean needsJwtCheck(Rejected<?> rejected) {

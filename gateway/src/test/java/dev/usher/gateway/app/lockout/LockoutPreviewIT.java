@@ -59,7 +59,7 @@ class LockoutPreviewIT {
                     protocol: udp
                     address: 127.0.0.1:%3$d
                     token: not_required
-                    routes: [{match: {device_cluster: stored}, target: {cluster: stored, service: flows}}]
+                    target: {cluster_of: device, service: flows}
                 clusters:
                   - name: main
                     type: pool
@@ -183,6 +183,12 @@ class LockoutPreviewIT {
     void diffNamesTheSendersOfABlockThatAListLoses() throws IOException {
         assertThat(diff("clusters: [{name: stored, access: {restriction: {sources: [127.2.0.0/24]}}}]"))
                 .contains("refuse 1 sender", "127.2.1.1", "acl_denied");
+    }
+
+    @Test
+    void diffNamesADeviceWhoseClusterWouldLackItsService() throws IOException {
+        assertThat(diff("devices: [{name: switch-1, cluster: signed}]"))
+                .contains("refuse 1 sender", "switch-1", "no_healthy_director");
     }
 
     @Test
