@@ -35,6 +35,9 @@ final class ImportDevicesCommand extends ApiCommand {
                     "CSV with the columns name, type, address and cluster; - for standard input. An empty cell changes nothing.")
     private Path file = Path.of("-");
 
+    @Option(names = "--dry-run", description = "Only checks the rows, and shows whom they would refuse.")
+    private boolean dryRun;
+
     @Override
     public Integer call() throws IOException {
         var table = DeviceListReader.read(ImportCommand.text(this, file));
@@ -58,6 +61,10 @@ final class ImportDevicesCommand extends ApiCommand {
         if (batches.isEmpty()) {
             throw wrongUsage("--file: " + file + " (expected: at least one Device)");
         }
+        if (dryRun) {
+            int count = table.devices().size();
+            return print(JsonObject.of("checked", count), _ -> count + " checked, and nothing changed\n");
+        }
         return print(
                 store(batches),
                 total -> total.stream()
@@ -72,8 +79,11 @@ final class ImportDevicesCommand extends ApiCommand {
                     .map(warning -> "warning: " + warning.getString("detail"))
                     .distinct()
                     .forEach(this::note);
-            if (LockoutPrinter.needsAttention(answer)) {
+            if (dryRun || LockoutPrinter.needsAttention(answer)) {
                 LockoutPrinter.format(answer).lines().forEach(err()::println);
+                if (!dryRun) {
+                    note("That does not stop the import. usher revert takes back the change of a Device.");
+                }
             }
         } catch (AdminApiException refusal) {
             for (var reason : refusal.reasons()) {

@@ -109,7 +109,7 @@ final class SourcesCommand extends BaseCommand.Group {
         private Integer change(List<IpRange> given) throws IOException {
             var path = "/clusters/" + cluster;
             var current = apiClient().get(path);
-            var before = listOf(current);
+            var before = listOf(current, deny);
             // The gateway says why a cluster of its file cannot be changed.
             var after = "yaml".equals(current.getValue("source"))
                     ? before
@@ -125,7 +125,10 @@ final class SourcesCommand extends BaseCommand.Group {
                             current.getLong("revision"));
             AdminApiClient.objects(changed, "warnings")
                     .forEach(warning -> note("warning: " + warning.getString("detail")));
-            noteStillCovered(without(given, after), after);
+            noteStillCovered(without(given, after), after, listName());
+            if (!deny) {
+                noteStillCovered(without(after, before), listOf(current, true), "the deny list");
+            }
             var difference = signed("-", without(before, after)) + signed("+", without(after, before));
             var line = difference.isEmpty()
                     ? listName() + " is unchanged\n"
@@ -133,7 +136,7 @@ final class SourcesCommand extends BaseCommand.Group {
             return print(changed, _ -> line + LockoutPrinter.format(changed));
         }
 
-        private List<IpRange> listOf(JsonObject current) {
+        private static List<IpRange> listOf(JsonObject current, boolean deny) {
             var access = current.getJsonObject("access");
             var texts = deny
                     ? access.getJsonArray("deny", JsonArray.of())
@@ -141,14 +144,14 @@ final class SourcesCommand extends BaseCommand.Group {
             return texts.stream().map(String::valueOf).map(IpRange::parse).toList();
         }
 
-        private void noteStillCovered(List<IpRange> removed, List<IpRange> after) {
-            var list = IpAllowList.of(after);
-            removed.stream()
+        private void noteStillCovered(List<IpRange> sources, List<IpRange> entries, String name) {
+            var list = IpAllowList.of(entries);
+            sources.stream()
                     .map(IpRange::first)
                     .filter(list::contains)
                     .limit(SHOWN_MAX)
-                    .forEach(address -> note("warning: " + address + " stays on " + listName() + ", within "
-                            + list.describeEntry(address)));
+                    .forEach(address -> note(
+                            "warning: " + address + " stays on " + name + ", within " + list.describeEntry(address)));
         }
 
         private static String signed(String sign, List<IpRange> sources) {

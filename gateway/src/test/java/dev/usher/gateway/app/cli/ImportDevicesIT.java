@@ -32,6 +32,7 @@ class ImportDevicesIT extends CommandFixture {
                         "line 305: name: fw-1",
                         "line 306: type: missing",
                         "nothing was imported");
+        assertThat(run(IMPORT + " --dry-run", table).ok()).isEqualTo("300 checked, and nothing changed\n");
         assertThat(newestEntry().getString("object")).isEqualTo("old");
 
         assertThat(run(IMPORT, table).ok()).isEqualTo("300 imported, 0 updated, 0 unchanged\n");

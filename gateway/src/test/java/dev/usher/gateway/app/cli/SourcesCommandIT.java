@@ -39,6 +39,7 @@ class SourcesCommandIT extends CommandFixture {
         try (var threads = Executors.newFixedThreadPool(addresses.size())) {
             addresses.forEach(address -> threads.execute(() -> run("sources add made --deny " + address)));
         }
+        assertThat(run("sources add made 10.1.2.3 --dry-run").err()).contains("10.1.2.3 stays on the deny list");
         var export = run("export cluster made").ok();
 
         run("sources set made --deny -f -", "").ok();
