@@ -179,9 +179,10 @@ final class HypotheticalRun {
         }
         var found = new HashMap<Object, Token>();
         for (var cluster : state.clusters.currentSnapshot().clusters().values()) {
+            var token = Objects.requireNonNull(token(cluster));
             if (JwtRules.judgeByName(cluster, sent.name()) instanceof JwtVerdict.Admitted(var jwt)) {
                 found.put(jwt.name(), jwt);
-            } else if (token(cluster) instanceof Token token && !token.digest().equals(UNKNOWN_DIGEST)) {
+            } else if (!token.digest().equals(UNKNOWN_DIGEST)) {
                 found.merge(
                         token.digest(), token, BinaryOperator.maxBy(Comparator.comparingLong(Token::expiresAtMillis)));
             }

@@ -18,7 +18,7 @@ class ListEditTest {
             var after = new ArrayList<>(before);
             int steps = random.nextInt(10);
             for (int step = 0; step < steps; step++) {
-                int item = random.nextBoolean() ? after.remove(random.nextInt(after.size())) : 100 + step;
+                int item = random.nextBoolean() ? after.remove(/* index */ random.nextInt(after.size())) : 100 + step;
                 if (random.nextBoolean()) {
                     after.add(random.nextInt(after.size() + 1), item);
                 }

@@ -135,7 +135,7 @@ class LimitedDirectorSim {
         run.bad.addAll(run.send(badDevice, 1));
         for (int step = 0; step < 18; step++) {
             send(run, fleet, 3);
-            long undelivered = run.world.audit.received() - run.stored.size();
+            int undelivered = run.world.audit.received() - run.stored.size();
             assertThat(run.ledger().spooled() - undelivered).isLessThan(15L * fleet.rate);
         }
         run.pass(10);
