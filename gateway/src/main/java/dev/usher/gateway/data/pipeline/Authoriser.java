@@ -203,6 +203,8 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
                 digests.add(digest);
             }
         } while (sent.advance());
+        // The first value is the one that a route without a token withholds from the Director.
+        sent.rewind();
         return new UncheckedTokens(digests, hasJwt);
     }
 
