@@ -111,9 +111,11 @@ final class ResourceSettings {
         }
         var shortened =
                 new JsonObject(Since.withoutNewDefaults(ClusterSettings.API_KEYS, values, Since.SECOND_RELEASE));
-        // A deep merge takes the shortened issuers, and keeps the empty lists.
-        var access = entry.getJsonObject("access").copy().mergeIn(shortened.getJsonObject("access"), true);
-        return entry.mergeIn(pick(shortened, ClusterPolicies.KEYS)).put("access", access);
+        if (entry.getValue("access") instanceof JsonObject access) {
+            // A deep merge takes the shortened issuers, and keeps the empty lists.
+            entry.put("access", access.copy().mergeIn(shortened.getJsonObject("access", JsonObject.of()), true));
+        }
+        return entry.mergeIn(pick(shortened, ClusterPolicies.KEYS));
     }
 
     /// An older gateway shows no such key, and would refuse it.
