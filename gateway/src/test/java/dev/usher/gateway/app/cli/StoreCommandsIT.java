@@ -78,7 +78,7 @@ class StoreCommandsIT extends CommandFixture {
                 .hasSize(2)
                 .first()
                 .asString()
-                .matches("WHEN +WHO +FROM +WHAT +OBJECT +DESCRIPTION");
+                .matches("WHEN +WHO +FROM +WHAT +OBJECT +ID +DESCRIPTION");
         assertThat(out.toString().lines().toList().getLast())
                 .contains("secret@example.com  127.0.0.1  DisabledCluster  made ");
         assertThat(usher("get", "activity", "made")).isEqualTo(2);

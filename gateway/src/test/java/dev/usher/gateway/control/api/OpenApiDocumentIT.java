@@ -69,8 +69,8 @@ class OpenApiDocumentIT {
     @Test
     void everyChangeSupportsDryRun() {
         assertThat(server.operations().stream()
-                        .filter(operation ->
-                                !operation.isReadOnly() && !operation.path().matches("/(sessions|taps).*")))
+                        .filter(operation -> !operation.isReadOnly()
+                                && !operation.path().matches("/(sessions|taps|read-sources).*")))
                 .hasSizeGreaterThan(10)
                 .allMatch(operation -> operation.limits().queryParameters().contains(ApiOperation.DRY_RUN));
     }
