@@ -135,6 +135,8 @@ class RolloutPlannerSim {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("simulations")
     void findsASoakThatDoesNotWaitForLateReports() {
         assertFinds("done although its requests fail", new RolloutGates() {
             @Override
@@ -195,6 +197,8 @@ class RolloutPlannerSim {
     }
 
     @Test
+    @Tag("soak")
+    @Tag("simulations")
     void findsADrainThatDoesNotWaitForLatePorts() {
         assertFinds("done with a closed port", new RolloutGates() {
             @Override

@@ -71,6 +71,8 @@ class LimitedDirectorSim {
 
     @ParameterizedTest
     @CsvSource({"403, UDP_TO_TCP, 1, false", "403, TCP, 64, true", "503, UDP_TO_TCP, 1, true", "403, TCP, 64, false"})
+    @Tag("soak")
+    @Tag("simulations")
     void aBadLineIsFoundWithinTheLimit(int status, Transport transport, int eventLoops, boolean spool) {
         var fleet = new Fleet(transport, 1000, 200, eventLoops, spool);
         var run = startBehindFirewall(fleet, 25, status);
@@ -202,6 +204,8 @@ class LimitedDirectorSim {
     /// A plain shipper would repeat its first full batch for ever.
     @ParameterizedTest
     @CsvSource({"UDP_TO_TCP, 200, false, 5000", "TCP, 200, true, 20000", "TCP, 3, true, 5000"})
+    @Tag("soak")
+    @Tag("simulations")
     void aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch(
             Transport transport, int devices, boolean spool, int outageMillis) {
         var fleet = new Fleet(transport, devices, 200, 1, spool);
