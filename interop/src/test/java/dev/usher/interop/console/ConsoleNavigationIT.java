@@ -181,7 +181,8 @@ class ConsoleNavigationIT extends BrowserTestCase {
         }
 
         var page = open("/activity?text=hostile");
-        assertThat(page.getByRole(AriaRole.TABLE).getByText(markup)).hasCount(3);
+        // The long description is folded, and so has the markup twice.
+        assertThat(page.getByRole(AriaRole.TABLE).getByText(markup)).hasCount(4);
         assertUsable(page);
         link(page, markup).first().click();
         assertThat(page).hasURL("/activity?text=hostile&user=" + URLEncoder.encode(markup, UTF_8));
