@@ -210,11 +210,12 @@ class HandshakeQueueIT {
         var listener =
                 new ListenerContext(settings, null, gateway.dependencies(), new DecisionHistory(0), Map.of(), null);
         var source = IpAddress.of(InetAddress.getLoopbackAddress());
-        gateway.runOnEventLoop(() -> {
+        var queued = loop(gateway).eventLoop.submit(() -> {
             for (int count = 0; count < 12_000; count++) {
                 loop(gateway).handshakes.add(listener, source, new SlowStep());
             }
         });
+        queued.syncUninterruptibly();
     }
 
     private void endStormAfter(TestGateway gateway, Duration time) {
