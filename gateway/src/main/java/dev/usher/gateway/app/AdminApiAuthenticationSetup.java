@@ -1,6 +1,8 @@
 package dev.usher.gateway.app;
 
+import dev.usher.foundation.log.ProblemMemory;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.control.authentication.ApiTokenAuthenticator;
 import dev.usher.gateway.control.authentication.AuthenticationDependencies;
@@ -14,24 +16,27 @@ import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.AdminSettings;
 import dev.usher.gateway.core.config.process.StoreSettings;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation;
-import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.net.IpAllowList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
-import java.util.List;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Users, API tokens and login sessions of the management API. The users are those of the configuration; if
-/// it has none but a store, the first user.
-/// *Thread-safe.*
+/// it has none but a store, the first user. While that one cannot be read, the users are unknown, and a thread of its
+/// own tries again. *Thread-safe:* the monitor orders replacements of the users, and is not held during store calls.
 final class AdminApiAuthenticationSetup implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(AdminApiAuthenticationSetup.class.getName());
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
     private final FirstUserSetup.@Nullable PasswordHashStore firstUser;
     private final BiConsumer<String, String> onFirstUserCreated;
@@ -40,8 +45,12 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     private final ApiTokenAuthenticator apiTokens;
     private final IpAllowList trustedProxies;
 
-    /// Whether the first user could not be loaded, as the store was unreachable.
-    private volatile boolean firstUserPending;
+    private final ProblemMemory problems = new ProblemMemory();
+    private final ScheduledExecutorService retries = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("first-user").factory(), new ThreadPoolExecutor.DiscardPolicy());
+
+    /// Counts the replacements of the users, so that a slow retry cannot undo a reload.
+    private long revision;
 
     /// @param onFirstUserCreated gets the first user's e-mail address and password when it is created, and
     /// never again
@@ -60,8 +69,9 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
         this.firstUser =
                 store == null || storeComponents == null ? null : firstUser(configuration, store, storeComponents);
         this.onFirstUserCreated = onFirstUserCreated;
+        this.logins = new LoginAuthenticator(OperatorAccounts.unknown(settings.oidc()), sessions);
         try {
-            this.logins = new LoginAuthenticator(new OperatorAccounts(loadUsers(settings), settings.oidc()), sessions);
+            replaceUsers(settings, loadUsers(settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -94,49 +104,70 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
     }
 
     /// Returns the users that `settings` allow, without replacing the current ones; may create the first
-    /// user. While the store is unreachable and has to name the first user, returns none.
+    /// user. While the store is unreachable and has to name the first user, they are unknown.
     ///
     /// @throws IOException naming the first user's file when it cannot be read or written
-    List<UserSettings> loadUsers(AdminSettings settings) throws IOException {
+    OperatorAccounts loadUsers(AdminSettings settings) throws IOException {
         var memory = MemoryBudget.ofThisProcess();
         for (var user : settings.users()) {
             memory.checkLogin(user.email(), user.hash().cost());
         }
         try {
-            return firstUser == null
+            var users = firstUser == null
                     ? settings.users()
                     : FirstUserSetup.configuredOrFirstUser(settings, firstUser, random, onFirstUserCreated);
+            return new OperatorAccounts(users, settings.oidc());
         } catch (IOException problem) {
             if (!(problem.getCause() instanceof CompletionException)) {
                 throw problem;
             }
-            LOG.log(Level.WARNING, "no operator can log in until the store is reachable: {0}", problem.getMessage());
-            firstUserPending = true;
-            return List.of();
-        }
-    }
-
-    /// Called when the store was read: loads the first user if that was not possible before.
-    void onStoreAvailable(AdminSettings settings) {
-        if (firstUserPending) {
-            firstUserPending = false;
-            try {
-                logins.replaceAccounts(new OperatorAccounts(loadUsers(settings), settings.oidc()));
-            } catch (IOException problem) {
-                firstUserPending = true;
-                LOG.log(Level.WARNING, "{0}", problem.getMessage());
-            }
+            logOnce("no operator can log in until the store is reachable: " + problem.getMessage());
+            return OperatorAccounts.unknown(settings.oidc());
         }
     }
 
     /// Replaces all users and API tokens.
-    void replaceOperators(AdminSettings settings, List<UserSettings> users) {
-        logins.replaceAccounts(new OperatorAccounts(users, settings.oidc()));
+    void replaceOperators(AdminSettings settings, OperatorAccounts users) {
+        replaceUsers(settings, users);
         apiTokens.replaceTokens(settings.apiTokens());
         updateLocalAccess(settings);
-        // The store may have become reachable after `users` was loaded without it.
-        firstUserPending = firstUser != null && users.isEmpty();
-        onStoreAvailable(settings);
+    }
+
+    private synchronized void replaceUsers(AdminSettings settings, OperatorAccounts users) {
+        logins.replaceAccounts(users);
+        long current = ++revision;
+        if (users.areKnown()) {
+            problems.forget();
+        } else {
+            Timers.on(retries).after(RETRY_INTERVAL, () -> retry(settings, current));
+        }
+    }
+
+    private void retry(AdminSettings settings, long expectedRevision) {
+        if (!isCurrent(expectedRevision)) {
+            return;
+        }
+        var users = OperatorAccounts.unknown(settings.oidc());
+        try {
+            users = loadUsers(settings);
+        } catch (IOException | RuntimeException problem) {
+            logOnce(String.valueOf(problem.getMessage()));
+        }
+        synchronized (this) {
+            if (isCurrent(expectedRevision)) {
+                replaceUsers(settings, users);
+            }
+        }
+    }
+
+    private synchronized boolean isCurrent(long expectedRevision) {
+        return revision == expectedRevision;
+    }
+
+    private synchronized void logOnce(String problem) {
+        if (problems.isNew(problem)) {
+            LOG.log(Level.WARNING, "{0}", problem);
+        }
     }
 
     AuthenticationDependencies authenticationDependencies() {
@@ -145,6 +176,7 @@ final class AdminApiAuthenticationSetup implements AutoCloseable {
 
     @Override
     public void close() {
+        retries.shutdownNow();
         logins.close();
     }
 }

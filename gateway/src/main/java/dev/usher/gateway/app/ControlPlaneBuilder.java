@@ -86,9 +86,8 @@ final class ControlPlaneBuilder {
         context.onStop(channel::close);
     }
 
-    /// @param onStoreCopy called whenever rows of the store were applied
     /// @param inTakeover whether a second process with this gateway's name is expected
-    Components build(DataPlaneBuilder.Components data, Runnable onStoreCopy, BooleanSupplier inTakeover) {
+    Components build(DataPlaneBuilder.Components data, BooleanSupplier inTakeover) {
         var timers = context.timers();
         var dataPlane = data.dataPlane();
         var rosterWatchers = new RosterWatcherRegistry(
@@ -110,7 +109,6 @@ final class ControlPlaneBuilder {
                     if (heartbeat != null) {
                         heartbeat.revocationReporter().onPublished(copy);
                     }
-                    onStoreCopy.run();
                 });
         var reconciler = new ConfigurationReconciler(context.configuration(), stored, targets);
         context.onStop(reconciler::close);

@@ -120,10 +120,8 @@ final class Gateway {
         this.operatorAccess =
                 new AdminApiAuthenticationSetup(configuration, storeComponents, ticker, options.onFirstUserCreated());
         stops.push(operatorAccess::close);
-        this.control = controlBuilder.build(
-                data,
-                () -> operatorAccess.onStoreAvailable(configuration.admin()),
-                () -> beingReplaced || startupSockets.isPredecessorRunning());
+        this.control = controlBuilder.build(data, () -> beingReplaced || startupSockets.isPredecessorRunning());
+
         this.reloader = new ConfigurationReloader(
                 options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
         this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);

@@ -2,6 +2,7 @@ package dev.usher.gateway.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.authentication.FirstUserSetup;
 import dev.usher.gateway.control.authentication.LoginResult;
@@ -9,12 +10,14 @@ import dev.usher.gateway.control.reconcile.InterruptibleStore;
 import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.store.SecretEncryptor;
 import dev.usher.gateway.control.store.StoreCopyFile;
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.process.StoreSettings.DatabaseLocation.Sqlite;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Login of the first user, whose password hash is in the store, after an outage of the store.
 class AdminApiAuthenticationSetupTest {
 
+    private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String USERS = """
             admin:
               users:
@@ -30,7 +34,7 @@ class AdminApiAuthenticationSetupTest {
                   permissions: [CLUSTER_READ]
             """;
 
-    private final List<String> passwords = new ArrayList<>();
+    private final List<String> passwords = new CopyOnWriteArrayList<>();
     private final Path folder;
     private final InterruptibleStore store;
     private final StoreComponents storeComponents;
@@ -68,11 +72,9 @@ class AdminApiAuthenticationSetupTest {
     void afterAStartWithoutTheStoreTheFirstUserLogsInOnceItIsReachable() {
         store.setAvailable(false);
         try (var operatorAccess = start(withoutUsers)) {
-            operatorAccess.onStoreAvailable(withoutUsers.admin());
             assertThat(passwords).isEmpty();
 
             store.setAvailable(true);
-            operatorAccess.onStoreAvailable(withoutUsers.admin());
 
             assertFirstUserLogsIn(operatorAccess);
         }
@@ -85,7 +87,6 @@ class AdminApiAuthenticationSetupTest {
             assertThat(passwords).isEmpty();
 
             store.setAvailable(true);
-            operatorAccess.onStoreAvailable(withoutUsers.admin());
 
             assertFirstUserLogsIn(operatorAccess);
         }
@@ -100,6 +101,47 @@ class AdminApiAuthenticationSetupTest {
         }
     }
 
+    @Test
+    void theRightPasswordIsNotCalledWrongWhileTheFirstUserIsUnknown() {
+        start(withoutUsers).close();
+        store.setAvailable(false);
+        try (var operatorAccess = start(withoutUsers)) {
+            // More than the failures after which an account has to wait.
+            for (int attempt = 0; attempt < 10; attempt++) {
+                assertThat(logIn(operatorAccess)).isInstanceOf(LoginResult.UsersUnknown.class);
+            }
+
+            store.setAvailable(true);
+
+            assertFirstUserLogsIn(operatorAccess);
+        }
+    }
+
+    @Test
+    void aSessionDoesNotEndBecauseItsUserIsNotReadYet() {
+        String cookie;
+        try (var operatorAccess = start(withoutUsers)) {
+            cookie = ((LoginResult.LoggedIn) logIn(operatorAccess)).cookie();
+        }
+        store.setAvailable(false);
+        var operatorAccess = start(withoutUsers);
+        // So that the first user stays unread.
+        operatorAccess.close();
+
+        store.setAvailable(true);
+
+        assertThat(operatorAccess.authenticationDependencies().logins().findAndRenew(cookie))
+                .failsWithin(LIMIT)
+                .withThrowableThat()
+                .withCauseInstanceOf(StoreUnavailableException.class);
+    }
+
+    private LoginResult logIn(AdminApiAuthenticationSetup operatorAccess) {
+        var logins = operatorAccess.authenticationDependencies().logins();
+        return logins.login(FirstUserSetup.EMAIL, passwords.getFirst(), "127.0.0.1")
+                .join();
+    }
+
     private AdminApiAuthenticationSetup start(GatewayConfiguration configuration) {
         return new AdminApiAuthenticationSetup(
                 configuration, storeComponents, Ticker.system(), (_, password) -> passwords.add(password));
@@ -110,15 +152,14 @@ class AdminApiAuthenticationSetupTest {
         store.setAvailable(false);
         var users = operatorAccess.loadUsers(withoutUsers.admin());
         store.setAvailable(reachableMeanwhile);
-        operatorAccess.onStoreAvailable(withUsers.admin());
         operatorAccess.replaceOperators(withoutUsers.admin(), users);
     }
 
     private void assertFirstUserLogsIn(AdminApiAuthenticationSetup operatorAccess) {
-        var login = operatorAccess
-                .authenticationDependencies()
-                .logins()
-                .login(FirstUserSetup.EMAIL, passwords.getFirst(), "127.0.0.1");
-        assertThat(login.join()).isInstanceOf(LoginResult.LoggedIn.class);
+        Eventually.holds(
+                "the first user is read",
+                LIMIT,
+                () -> !passwords.isEmpty() && !(logIn(operatorAccess) instanceof LoginResult.UsersUnknown));
+        assertThat(logIn(operatorAccess)).isInstanceOf(LoginResult.LoggedIn.class);
     }
 }

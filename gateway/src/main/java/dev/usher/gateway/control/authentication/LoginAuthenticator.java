@@ -57,7 +57,7 @@ public final class LoginAuthenticator implements AutoCloseable {
         return local;
     }
 
-    /// Whether anybody has a password.
+    /// Whether anybody has a password, or may have one.
     public boolean hasAccounts() {
         return !accounts.isEmpty();
     }
@@ -71,6 +71,10 @@ public final class LoginAuthenticator implements AutoCloseable {
     ///
     /// @param ip the caller's address
     public CompletableFuture<LoginResult> login(String email, String password, String ip) {
+        var currentAccounts = accounts;
+        if (!currentAccounts.areKnown()) {
+            return CompletableFuture.completedFuture(new LoginResult.UsersUnknown());
+        }
         var accountKey = OperatorAccounts.accountKey(email);
         var addressKey = rateLimitKey(ip);
         var source = addressKey + " " + accountKey;
@@ -82,7 +86,6 @@ public final class LoginAuthenticator implements AutoCloseable {
         if (remainingWait.isPositive()) {
             return CompletableFuture.completedFuture(new LoginResult.TooManyFailures(remainingWait));
         }
-        var currentAccounts = accounts;
         var account = currentAccounts.find(email);
         var hash = account.map(UserSettings::hash).orElseGet(() -> currentAccounts.dummyHash(email));
         try {

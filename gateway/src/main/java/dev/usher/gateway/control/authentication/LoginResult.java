@@ -18,4 +18,7 @@ public sealed interface LoginResult {
 
     /// Too many passwords are waiting to be verified.
     record Busy() implements LoginResult {}
+
+    /// The users are in the store, and have not been read yet.
+    record UsersUnknown() implements LoginResult {}
 }

@@ -1,5 +1,6 @@
 package dev.usher.gateway.control.authentication;
 
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.config.process.OidcSettings;
 import dev.usher.gateway.core.config.process.UserSettings;
 import dev.usher.gateway.core.model.PasswordHash;
@@ -19,6 +20,7 @@ public final class OperatorAccounts {
     private final List<PasswordHash> dummyHashes;
 
     private final @Nullable OidcSettings oidc;
+    private final boolean known;
 
     public OperatorAccounts(List<UserSettings> users) {
         this(users, null);
@@ -26,6 +28,11 @@ public final class OperatorAccounts {
 
     /// @param oidc null without single sign-on
     public OperatorAccounts(List<UserSettings> users, @Nullable OidcSettings oidc) {
+        this(users, oidc, true);
+    }
+
+    private OperatorAccounts(List<UserSettings> users, @Nullable OidcSettings oidc, boolean known) {
+        this.known = known;
         this.oidc = oidc;
         users.forEach(user -> accounts.put(accountKey(user.email()), user));
         // Without accounts there is none to hide, and a small heap may have no room for the usual cost.
@@ -37,8 +44,17 @@ public final class OperatorAccounts {
                 .toList();
     }
 
+    /// Stands for the users of a store that could not be read.
+    public static OperatorAccounts unknown(@Nullable OidcSettings oidc) {
+        return new OperatorAccounts(List.of(), oidc, false);
+    }
+
+    public boolean areKnown() {
+        return known;
+    }
+
     boolean isEmpty() {
-        return accounts.isEmpty();
+        return known && accounts.isEmpty();
     }
 
     Optional<OidcSettings> oidc() {
@@ -48,7 +64,12 @@ public final class OperatorAccounts {
     /// A session by single sign-on never gets the permissions of a local user with the same address.
     ///
     /// @param groupTags empty for the session of a local user
+    /// @throws StoreUnavailableException for such a session while the users are unknown
     Optional<SessionGrant> grant(String email, String groupTags) {
+        if (!known && groupTags.isEmpty()) {
+            throw new StoreUnavailableException(
+                    StoreUnavailableException.Reason.STORE_UNREACHABLE, "the first user is not read yet");
+        }
         return groupTags.isEmpty()
                 ? find(email).map(SessionGrant::of)
                 : oidc().flatMap(settings -> SessionGrant.of(settings, email, groupTags));

@@ -11,6 +11,7 @@ import dev.usher.gateway.control.api.operation.ProblemException;
 import dev.usher.gateway.control.authentication.LoginAuthenticator;
 import dev.usher.gateway.control.authentication.LoginResult;
 import dev.usher.gateway.control.authentication.LoginSession;
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.model.Permission;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -61,6 +62,8 @@ public record LoginApiHandlers(Vertx vertx, LoginAuthenticator logins) {
             case LoginResult.WrongCredentials _ -> refused("The e-mail address or the password is wrong.");
             case LoginResult.TooManyFailures(var delay) ->
                 retryLater(429, "too_many_attempts", "Too many logins failed.", delay.plusSeconds(1));
+            case LoginResult.UsersUnknown _ ->
+                Problem.storeUnavailable(StoreUnavailableException.Reason.STORE_UNREACHABLE);
             case LoginResult.Busy _ ->
                 retryLater(503, "login_busy", "Too many logins are being checked.", Duration.ofSeconds(1));
         };
