@@ -24,8 +24,9 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
-import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -36,17 +37,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Loads the estate's certificate authority and opens the control channel to sidecars, if configured. While
+/// Loads the estate's certificate authority and deploys the [ControlChannelServer], if configured. While
 /// the store is unreachable there is neither; both are tried again until it answers.
 ///
 /// *Thread-safe:* one monitor, which may be held during store calls; `authority` and `channel` are read
 /// without it.
-final class ControlChannelLifecycle implements AutoCloseable {
+final class ControlChannelLifecycle {
 
     private static final System.Logger LOG = System.getLogger(ControlChannelLifecycle.class.getName());
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final long STOP_MAX_SECONDS = 5;
 
     private final GatewayConfiguration configuration;
     private final @Nullable StoreComponents storeComponents;
@@ -59,26 +63,27 @@ final class ControlChannelLifecycle implements AutoCloseable {
     private volatile @Nullable ServerChain chain;
     private ServedClusters servedClusters;
     private final ProblemMemory problems = new ProblemMemory();
+    private @Nullable Vertx vertx;
     private boolean closed;
 
-    /// Loads the certificate authority from the store, and the channel's TLS certificate.
+    /// Loads the certificate authority from the store.
     ///
     /// @param storeComponents null without a store; then there is no control channel either
-    /// @throws CertificateLoadException when the certificate cannot be used
+    /// @param certificates null without a control channel
     ControlChannelLifecycle(
             GatewayConfiguration configuration,
             @Nullable StoreComponents storeComponents,
+            @Nullable ServerCertificate certificates,
             SidecarDrainTargets drainTargets,
             StartupSockets startupSockets,
-            Ticker ticker)
-            throws CertificateLoadException {
+            Ticker ticker) {
         this.configuration = configuration;
         this.storeComponents = storeComponents;
         this.startupSockets = startupSockets;
         this.ticker = ticker;
         this.drainTargets = drainTargets;
         var settings = configuration.control();
-        this.certificates = ServerCertificate.load(settings == null ? null : settings.tls());
+        this.certificates = certificates;
         this.servedClusters = ServedClusters.declared(configuration.clusters(), Set.of());
         if (settings != null) {
             warnOfNewAuthorities();
@@ -159,34 +164,41 @@ final class ControlChannelLifecycle implements AutoCloseable {
         }
         var name = configuration.gateway().name();
         var stored = Objects.requireNonNull(storeComponents);
+        var verticle = new ControlChannelServer(
+                settings,
+                new ControlChannelDependencies(
+                        name,
+                        Objects.requireNonNull(certificates),
+                        signer,
+                        stored.copyCache(),
+                        stored.sharedStore() ? stored.store() : null,
+                        clusterStates,
+                        servedClusters,
+                        drainTargets,
+                        () -> directorTraffic(snapshots, directorStatuses),
+                        ticker));
+        if (vertx == null) {
+            vertx = EventLoopFactory.forServers(
+                    EventLoopFactory.controlChannelOptions(), startupSockets.sockets(), List.of(settings.address()));
+        }
         try {
-            // No sidecar may connect before it is known which cluster it belongs to.
-            channel = new ControlChannelServer(
-                    settings,
-                    new ControlChannelDependencies(
-                            name,
-                            Objects.requireNonNull(certificates),
-                            signer,
-                            stored.copyCache(),
-                            stored.sharedStore() ? stored.store() : null,
-                            clusterStates,
-                            servedClusters,
-                            drainTargets,
-                            () -> directorTraffic(snapshots, directorStatuses),
-                            options -> EventLoopFactory.forServers(
-                                    options, startupSockets.sockets(), List.of(settings.address())),
-                            ticker));
-            updateClusters(servedClusters);
-            return true;
-        } catch (IOException e) {
-            if (e.getCause() instanceof StoreUnavailableException) {
-                logOnce("no sidecar can connect until the store has its cluster assignment: " + e.getMessage());
+            vertx.deployVerticle(verticle)
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        } catch (CompletionException failure) {
+            if (!(failure.getCause() instanceof IOException problem)) {
+                throw failure;
+            }
+            if (problem.getCause() instanceof StoreUnavailableException) {
+                logOnce("no sidecar can connect until the store has its cluster assignment: " + problem.getMessage());
                 return false;
             }
-            throw new UncheckedIOException(e.getMessage(), e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+            throw new UncheckedIOException(problem.getMessage(), problem);
         }
+        channel = verticle;
+        updateClusters(servedClusters);
+        return true;
     }
 
     private synchronized void loadAuthority() {
@@ -258,24 +270,32 @@ final class ControlChannelLifecycle implements AutoCloseable {
         }
     }
 
-    /// Sends all sidecars a Goodbye and closes the control channel.
+    /// Undeploys the server, which sends all sidecars a Goodbye, and closes its event loop.
     void stop() {
-        ControlChannelServer current;
+        ControlChannelServer deployed;
+        Vertx own;
         synchronized (this) {
             closed = true;
-            current = channel;
+            deployed = channel;
+            own = vertx;
             channel = null;
+            vertx = null;
         }
-        if (current != null) {
-            current.stop();
+        if (own == null) {
+            return;
         }
+        if (deployed != null) {
+            await(own.undeploy(deployed.deploymentID()));
+        }
+        await(own.close());
     }
 
-    @Override
-    public void close() {
-        if (certificates != null) {
-            certificates.close();
-        }
+    /// Waits for a limited time, so that closing cannot hold up the gateway's shutdown.
+    private static void await(Future<Void> done) {
+        done.toCompletionStage()
+                .toCompletableFuture()
+                .completeOnTimeout(null, STOP_MAX_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     /// The exchanges of a replaced process are not known here. Until it has ended they count as one for each

@@ -2,24 +2,24 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.process.CompilerPriority;
 import dev.usher.gateway.app.process.FullCollections;
-import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.app.reload.DataPlaneListeners;
 import dev.usher.gateway.app.reload.ListenerChange;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.director.DirectorDrainer;
-import dev.usher.gateway.data.director.DirectorOutage;
-import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
+import dev.usher.gateway.data.director.FallbackSwitches;
 import dev.usher.gateway.data.director.ListenerLoopGuard;
+import dev.usher.gateway.data.director.health.DirectorEvents;
 import dev.usher.gateway.data.director.health.HealthMonitor;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
 import dev.usher.gateway.data.loop.DataPlaneOptions;
 import dev.usher.gateway.data.loop.EventLoopWatchdog;
-import dev.usher.gateway.data.loop.NettyResources;
+import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ClientTlsContexts;
 import dev.usher.gateway.data.net.ReloadableClientCertificate;
@@ -31,9 +31,6 @@ import dev.usher.gateway.data.policy.HeapUsage;
 import dev.usher.gateway.data.server.DataPlane;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Builds what relays traffic, checks Directors and drains them. It binds no listener.
@@ -42,12 +39,13 @@ final class DataPlaneBuilder {
     private final StartupContext context;
     private final GatewayProcessSettings settings;
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final DeviceAccounts deviceAccounts;
-    private final GatewayMeters meters;
+    private final DirectorEvents directorEvents = new DirectorEvents();
     private final CertificateReloader certificates;
-    private final AccessLog accessLog;
+    private final HealthMonitor health;
 
-    /// @param onDirectorChange holds what runs when the health of a Director has changed or its drain has ended
+    /// What the ingress verticles are deployed with.
+    final DataPlaneDependencies dependencies;
+
     record Components(
             DataPlane dataPlane,
             DataPlaneListeners listeners,
@@ -56,47 +54,65 @@ final class DataPlaneBuilder {
             EventLoopWatchdog watchdog,
             GracefulShutdown shutdown,
             GatewayMeters meters,
-            DeviceAccounts deviceAccounts,
+            Taps taps,
             CertificateReloader certificates,
-            AtomicReference<Runnable> onDirectorChange) {}
+            DirectorEvents directorEvents) {
 
-    /// Opens the access log.
-    DataPlaneBuilder(StartupContext context) {
-        this.context = context;
-        this.settings = context.configuration().gateway();
-        this.deviceAccounts = new DeviceAccounts(settings.deviceAccounts(), context.ticker());
-        this.meters =
-                new GatewayMeters(ProgramFingerprint.version(), context.snapshots(), directorStates, deviceAccounts);
-        var inherited = context.startupSockets().inheritedTls().ticketSecrets();
-        this.certificates = new CertificateReloader(meters, new TicketSecrets(new SecureRandom(), inherited));
-        this.accessLog = AccessLog.open(context.configuration().log().accessLog());
-        context.onStop(accessLog::close);
+        DeviceAccounts deviceAccounts() {
+            return meters.deviceAccounts();
+        }
+
+        void stop() {
+            listeners.close();
+            health.close();
+        }
     }
 
-    Components build(NettyResources eventLoops) throws CertificateLoadException {
+    /// Starts nothing: health checks begin with the first snapshot.
+    ///
+    /// @param tracer null without tracing
+    DataPlaneBuilder(StartupContext context, AccessLog accessLog, @Nullable RequestTracer tracer)
+            throws CertificateLoadException {
+        this.context = context;
+        this.settings = context.configuration().gateway();
+        var ticker = context.ticker();
+        var inherited = context.startupSockets().inheritedTls().ticketSecrets();
+        this.certificates = new CertificateReloader(new TicketSecrets(new SecureRandom(), inherited));
+        var clientCertificate = loadClientCertificate();
+        this.health = new HealthMonitor(
+                directorStates,
+                directorEvents::reportChange,
+                ticker,
+                context.timers(),
+                directorEvents::reportDown,
+                clientCertificate);
+        this.dependencies = new DataPlaneDependencies(
+                context.snapshots(),
+                directorStates,
+                health,
+                new FallbackSwitches(),
+                new Taps(),
+                new GatewayMeters(new DeviceAccounts(settings.deviceAccounts(), ticker)),
+                context.metrics(),
+                accessLog,
+                ticker,
+                health,
+                clientCertificate,
+                options(tracer));
+    }
+
+    /// @param loops those of the deployed ingress verticles
+    Components build(EventLoops loops) throws CertificateLoadException {
         var ticker = context.ticker();
         var timers = context.timers();
         var snapshots = context.snapshots();
-        var clientCertificate = loadClientCertificate();
-        var onDirectorChange = new AtomicReference<Runnable>(() -> {});
-
-        // The monitor and the data plane call each other. No check runs before the first snapshot.
-        var builtDataPlane = new CompletableFuture<DataPlane>();
-        Runnable reportChange = () -> {
-            builtDataPlane.resultNow().rebalancer().onDirectorChanged();
-            onDirectorChange.get().run();
-        };
-        BiConsumer<DirectorRuntimeState, DirectorOutage> onDown =
-                (director, outage) -> builtDataPlane.resultNow().onDown(director, outage);
-        var health = new HealthMonitor(directorStates, reportChange, ticker, timers, onDown, clientCertificate);
-        context.onStop(health::close);
-        var watchdog = EventLoopWatchdog.of(eventLoops);
+        var meters = dependencies.meters();
+        Runnable reportChange = directorEvents::reportChange;
+        var watchdog = EventLoopWatchdog.of(loops.shared.netty);
         watchdog.start(timers);
-        var dataPlane = new DataPlane(
-                new DataPlaneDependencies(
-                        snapshots, directorStates, meters, accessLog, ticker, health, clientCertificate, options()),
-                eventLoops);
-        builtDataPlane.complete(dataPlane);
+        var dataPlane = new DataPlane(loops);
+        directorEvents.onChanged(dataPlane.rebalancer()::onDirectorChanged);
+        directorEvents.onDown(dataPlane::onDown);
         dataPlane.startLimits(timers);
         FullCollections.start(timers, dataPlane::takeShortestFillNanos);
         timers.after(CompilerPriority.START_TIME, CompilerPriority::restore);
@@ -104,7 +120,6 @@ final class DataPlaneBuilder {
         var listeners = new DataPlaneListeners(
                 context.configuration().listeners(),
                 new ListenerChange.Dependencies(dataPlane, certificates, timers, settings.drainTimeout()));
-        context.onStop(listeners::close);
         var shutdown = new GracefulShutdown(context, dataPlane, listeners, meters);
         var drainer =
                 new DirectorDrainer(directorStates, dataPlane::cut, reportChange, ticker, dataPlane::closeIdleUpstream);
@@ -120,9 +135,7 @@ final class DataPlaneBuilder {
         snapshots.onPublished(dataPlane.newExportSizeWarning()::apply);
         drainer.start(timers);
 
-        meters.accessLogDropped(accessLog::dropped);
-        meters.directorStatuses(health::directorStatuses);
-        meters.sheddingLoad(dataPlane::isSheddingLoad);
+        dependencies.taps().start(timers, () -> context.configuration().admin().taps());
         return new Components(
                 dataPlane,
                 listeners,
@@ -131,9 +144,9 @@ final class DataPlaneBuilder {
                 watchdog,
                 shutdown,
                 meters,
-                deviceAccounts,
+                dependencies.taps(),
                 certificates,
-                onDirectorChange);
+                directorEvents);
     }
 
     /// Null if none is configured.
@@ -147,14 +160,7 @@ final class DataPlaneBuilder {
         return certificate;
     }
 
-    private DataPlaneOptions options() {
-        var tracing = context.configuration().tracing();
-        RequestTracer tracer = null;
-        if (tracing != null) {
-            tracer = new RequestTracer(tracing, settings.name(), ProgramFingerprint.version());
-            context.onStop(tracer::close);
-            meters.spanCounts(tracer::spanCounts);
-        }
+    private DataPlaneOptions options(@Nullable RequestTracer tracer) {
         return new DataPlaneOptions(
                 settings.loadShedding(),
                 new HeapUsage(context.ticker())::exceeds,

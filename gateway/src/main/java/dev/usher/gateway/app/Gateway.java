@@ -7,14 +7,18 @@ import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.AlignedTimers;
 import dev.usher.gateway.app.process.EventLoopFactory;
+import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.app.process.SystemInstantSource;
+import dev.usher.gateway.app.reload.CertificateReloader;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.ConfigurationReloader;
 import dev.usher.gateway.app.reload.ReloadPreview;
+import dev.usher.gateway.app.reload.ServerCertificate;
 import dev.usher.gateway.app.takeover.LostMessages;
 import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.TlsHandover;
+import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.channel.ControlChannelServer;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.reconcile.StoreComponents;
@@ -23,26 +27,33 @@ import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.loop.IngressVerticle;
 import dev.usher.gateway.data.net.CertificateLoadException;
+import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.observability.MetricRegistry;
+import dev.usher.gateway.data.observability.ProcessMetrics;
+import dev.usher.gateway.data.observability.RequestTracer;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// One running gateway: starts its components in order, and stops them in reverse.
+/// One running gateway. Its constructor deploys the verticles and starts all other parts, each beside its stop. They
+/// stop in reverse order, also when the start fails half-way.
 final class Gateway {
 
     private static final System.Logger LOG = System.getLogger(Gateway.class.getName());
@@ -56,16 +67,16 @@ final class Gateway {
     private volatile boolean beingReplaced;
     private volatile LostMessages lostAtLastScrape = new LostMessages(Map.of());
 
-    private final @Nullable StoreComponents storeComponents;
+    private final @Nullable StoreComponents store;
     private final DataPlaneBuilder.Components data;
-    private final ControlPlaneBuilder.Components control;
-    private final AdminBuilder.Components admin;
+    private final ControlPlane control;
+    private final AdminServer adminServer;
+    private final LocalSocketLifecycle localSocket;
     private final AdminApiAuthenticationSetup operatorAccess;
     private final ConfigurationReloader reloader;
     private final IncidentLog incidents;
-
-    /// What stops each component that was started, the last one first.
-    private final Deque<Runnable> stops = new ArrayDeque<>();
+    private final MetricRegistry metrics = new MetricRegistry();
+    private final StartedParts parts;
 
     /// What a gateway is started with.
     ///
@@ -84,75 +95,155 @@ final class Gateway {
     /// Returns once the gateway listens; inherited sockets are read when it is ready, too.
     ///
     /// @throws CertificateLoadException when a certificate cannot be used
-    Gateway(StartOptions options, Ticker ticker) throws CertificateLoadException {
-        this.configuration = options.configuration();
-        var startupSockets = options.startupSockets();
-        var scheduler = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().daemon().name("control-plane").factory());
-        // Each health check cancels a timer, which would otherwise still wake the thread.
-        scheduler.setRemoveOnCancelPolicy(true);
-        var timers = new AlignedTimers(Timers.on(scheduler), ticker);
-        var context = new StartupContext(
-                options.fileWatcher().file(),
-                () -> configuration,
-                startupSockets,
-                new SnapshotHolder(),
-                ticker,
-                timers,
-                stops);
-
-        // What the others use, and what lasts until they have stopped.
-        this.storeComponents = StoreComponents.open(configuration, startupSockets.predecessorPid(), ticker);
-        if (storeComponents != null) {
-            stops.push(storeComponents::close);
+    static Gateway start(StartOptions options, Ticker ticker) throws CertificateLoadException {
+        var parts = new StartedParts();
+        try {
+            return new Gateway(options, ticker, parts);
+        } catch (Exception failure) { // Vert.x throws a failed bind without declaring it.
+            parts.abort(failure);
+            throw failure;
         }
-        var vertx = EventLoopFactory.forDataPlane(
-                configuration.gateway().eventLoops(), configuration.gateway().eventLoopPauses());
-        stops.push(() -> vertx.close().await());
-        this.incidents = newIncidentLog(options, storeComponents, ticker);
-        var adminBuilder = new AdminBuilder(context, incidents);
-        var dataBuilder = new DataPlaneBuilder(context);
-        var controlBuilder = new ControlPlaneBuilder(context, storeComponents);
-        stops.push(scheduler::shutdownNow);
+    }
 
-        this.data = dataBuilder.build(EventLoopFactory.dataPlaneLoops(vertx, startupSockets.sockets()));
-        // After all certificates, as it may show a first user's password once.
-        this.operatorAccess =
-                new AdminApiAuthenticationSetup(configuration, storeComponents, ticker, options.onFirstUserCreated());
-        stops.push(operatorAccess::close);
-        this.control = controlBuilder.build(data, () -> beingReplaced || startupSockets.isPredecessorRunning());
+    private Gateway(StartOptions options, Ticker ticker, StartedParts parts) throws CertificateLoadException {
+        this.configuration = options.configuration();
+        this.parts = parts;
+        var sockets = options.startupSockets().sockets();
 
-        this.reloader = new ConfigurationReloader(
-                options.fileWatcher(), configuration, this::applyConfiguration, data.meters(), ticker);
-        this.admin = adminBuilder.build(data, control, operatorAccess, reloader, this::scrape);
-        var valid = startupSockets.inheritedTls().certificates();
-        CertificateLoadException.throwIfAny(
-                "cannot take over: ", valid.refusals(certificateUses(), SystemInstantSource.INSTANCE.instant()));
+        // 1. What the others use.
+        store = parts.addOptional(openStore(options, ticker), StoreComponents::close, StoreComponents::abort);
+        var ingressVertx = parts.add(newIngressVertx(), Gateway::close);
+        var adminVertx = parts.add(EventLoopFactory.forManagementApi(sockets, configuration), Gateway::close);
+        var adminTls = parts.addOptional(loadAdminCertificate(), ServerCertificate::close);
+        var accessLog = parts.add(AccessLog.open(configuration.log().accessLog()), AccessLog::close);
+        var controlTls = parts.addOptional(loadControlCertificate(), ServerCertificate::close);
+        var incidentThread = parts.add(newThread("incidents"), ExecutorService::shutdown);
+        var context = newContext(options, ticker, parts.add(newThread("control-plane"), ExecutorService::shutdownNow));
+        var tracer = parts.addOptional(newTracer(), RequestTracer::close);
+
+        // 2. The data plane, with an IngressVerticle on each event loop.
+        var dataBuilder = new DataPlaneBuilder(context, accessLog, tracer);
+        var netty = EventLoopFactory.dataPlaneLoops(ingressVertx, sockets);
+        var ingress = IngressVerticle.deploy(ingressVertx, dataBuilder.dependencies, netty);
+        data = parts.add(dataBuilder.build(ingress.await()), DataPlaneBuilder.Components::stop);
+
+        // 3. Operators. After all certificates, as it may show a first user's password once.
+        operatorAccess = new AdminApiAuthenticationSetup(configuration, store, ticker, options.onFirstUserCreated());
+        parts.add(operatorAccess, AdminApiAuthenticationSetup::close);
+
+        // 4. The control plane, with the verticle ControlChannelServer.
+        control = parts.add(new ControlPlane(context, store, controlTls, data), ControlPlane::stop);
+        control.start(() -> beingReplaced || options.startupSockets().isPredecessorRunning());
+        parts.add(control.channel, ControlChannelLifecycle::stop);
+        control.deployChannel();
+        var services = parts.addOptional(StoreServices.start(context, store, data, control), StoreServices::stop);
+
+        // 5. What operators and probes see, with the verticles AdminServer and LocalApiServer.
+        reloader = newReloader(options, ticker);
+        incidents = parts.add(newIncidentLog(options, incidentThread, ticker), IncidentLog::stop, _ -> {});
+        var reporting = new GatewayReporting(context, store, data, control, reloader);
+        parts.add(reporting, GatewayReporting::stop, GatewayReporting::cancel);
+        var admin = new AdminBuilder(context, data, control, services, reporting);
+        var api = admin.buildApi(operatorAccess, incidents, this::scrape);
+        adminServer = parts.add(admin.deployServer(adminVertx, adminTls, api), Gateway::undeploy);
+        localSocket = parts.add(admin.localSocket(adminVertx, api, adminServer.port()), LocalSocketLifecycle::close);
+
+        // 6. Listeners and reloads. A stop begins here, so it drains the traffic while all the above still runs.
+        parts.add(data.shutdown(), GracefulShutdown::run, GracefulShutdown::abort);
+        parts.add(data.certificates(), CertificateReloader::close);
+        parts.add(reloader, ConfigurationReloader::close);
         listen(context, options.beforeServing());
     }
 
-    private static IncidentLog newIncidentLog(StartOptions options, @Nullable StoreComponents stored, Ticker ticker) {
-        var settings = options.configuration().gateway();
-        return new IncidentLog(
-                GatewayInstance.of(settings.name(), new SecureRandom()),
-                stored == null ? null : stored.store(),
-                options.temporaryDataDir() ? null : settings.dataDir().resolve(settings.name() + ".incidents"),
-                Executors.newSingleThreadExecutor(
-                        Thread.ofPlatform().daemon().name("incidents").factory()),
-                ticker);
+    /// Stops as described in [GracefulShutdown], and returns once everything is closed.
+    void stop() {
+        parts.stop();
     }
 
-    private void listen(StartupContext context, Runnable beforeServing) {
+    /// Also undeploys the verticles that are left.
+    private static void close(Vertx vertx) {
+        vertx.close().await();
+    }
+
+    private static void undeploy(AdminServer server) {
+        server.undeploy().await();
+    }
+
+    private @Nullable StoreComponents openStore(StartOptions options, Ticker ticker) {
+        return StoreComponents.open(configuration, options.startupSockets().predecessorPid(), ticker);
+    }
+
+    private Vertx newIngressVertx() {
+        var settings = configuration.gateway();
+        return EventLoopFactory.forDataPlane(settings.eventLoops(), settings.eventLoopPauses());
+    }
+
+    private @Nullable ServerCertificate loadAdminCertificate() throws CertificateLoadException {
+        return ServerCertificate.load(configuration.admin().tls());
+    }
+
+    private @Nullable ServerCertificate loadControlCertificate() throws CertificateLoadException {
+        var settings = configuration.control();
+        return settings == null ? null : ServerCertificate.load(settings.tls());
+    }
+
+    private static ScheduledExecutorService newThread(String name) {
+        var scheduler = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name(name).factory());
+        // Each health check cancels a timer, which would otherwise still wake the thread.
+        scheduler.setRemoveOnCancelPolicy(true);
+        return scheduler;
+    }
+
+    private StartupContext newContext(StartOptions options, Ticker ticker, ScheduledExecutorService scheduler) {
+        metrics.bind(new ProcessMetrics(ProgramFingerprint.version()));
+        return new StartupContext(
+                options.fileWatcher().file(),
+                () -> configuration,
+                options.startupSockets(),
+                new SnapshotHolder(),
+                ticker,
+                new AlignedTimers(Timers.on(scheduler), ticker),
+                metrics);
+    }
+
+    private @Nullable RequestTracer newTracer() {
+        var tracing = configuration.tracing();
+        return tracing == null
+                ? null
+                : new RequestTracer(tracing, configuration.gateway().name(), ProgramFingerprint.version());
+    }
+
+    private ConfigurationReloader newReloader(StartOptions options, Ticker ticker) {
+        var created = new ConfigurationReloader(options.fileWatcher(), configuration, this::applyConfiguration, ticker);
+        metrics.bind(created);
+        return created;
+    }
+
+    private IncidentLog newIncidentLog(StartOptions options, Executor thread, Ticker ticker) {
+        var settings = configuration.gateway();
+        var log = new IncidentLog(
+                GatewayInstance.of(settings.name(), new SecureRandom()),
+                store == null ? null : store.store(),
+                options.temporaryDataDir() ? null : settings.dataDir().resolve(settings.name() + ".incidents"),
+                thread,
+                ticker);
+        log.observe(data.dataPlane().overview());
+        metrics.bind(log);
+        return log;
+    }
+
+    private void listen(StartupContext context, Runnable beforeServing) throws CertificateLoadException {
+        var valid = context.startupSockets().inheritedTls().certificates();
+        CertificateLoadException.throwIfAny(
+                "cannot take over: ", valid.refusals(certificateUses(), SystemInstantSource.INSTANCE.instant()));
         var sockets = context.startupSockets().sockets();
         if (!sockets.hasInherited()) {
             beforeServing.run();
         }
         data.listeners().listen();
-        stops.push(data.shutdown()::run);
-        control.rosterWatchers().start(context.timers());
+        control.rosterWatchers.start(context.timers());
         data.certificates().start();
-        stops.push(data.certificates()::close);
-        stops.push(reloader::close);
         if (context.startupSockets().predecessor() != null) {
             requireStore();
         }
@@ -167,21 +258,21 @@ final class Gateway {
         }
         beforeServing.run();
         sockets.startAccepting();
-        admin.localSocket().setOpen(operatorAccess.hasLocalAccess());
+        localSocket.setOpen(operatorAccess.hasLocalAccess());
         // Only now, as a reload could close a socket that is still waiting to be read.
         reloader.start();
-        logStart(admin.server().port(), control.controlChannel().channel());
+        logStart(adminServer.port(), control.channel.channel());
     }
 
     /// A gateway starts without its store, but does not replace one that runs: its file may name the wrong one,
     /// or the wrong key.
     private void requireStore() {
-        if (storeComponents != null && !control.reconciler().hasLoadedStore()) {
+        if (store != null && !control.reconciler.hasLoadedStore()) {
             var message = "cannot take over: store: "
-                    + storeComponents.store().availability().problem() + " (expected: a store that answers)";
+                    + store.store().availability().problem() + " (expected: a store that answers)";
             throw new UncheckedIOException(message, new IOException(message));
         }
-        if (configuration.control() != null && control.controlChannel().channel() == null) {
+        if (configuration.control() != null && control.channel.channel() == null) {
             var message = "cannot take over: no sidecar could connect; the warning above says why";
             throw new UncheckedIOException(message, new IOException(message));
         }
@@ -210,7 +301,7 @@ final class Gateway {
     /// Applies a reloaded configuration; if that throws, the old one again.
     private synchronized void applyConfiguration(GatewayConfiguration next)
             throws IOException, CertificateLoadException {
-        control.reconciler().checkClusterNames(next);
+        control.reconciler.checkClusterNames(next);
         var users = operatorAccess.loadUsers(next.admin());
         var previous = configuration;
         if (beingReplaced && !next.listeners().equals(previous.listeners())) {
@@ -219,17 +310,17 @@ final class Gateway {
         }
         data.listeners().replace(next.listeners(), () -> {
             try {
-                control.reconciler().applyConfiguration(next);
+                control.reconciler.applyConfiguration(next);
                 data.loopGuard().setListeners(next.listeners());
                 data.health().setListeners(next.listeners());
             } catch (RuntimeException e) {
-                control.reconciler().applyConfiguration(previous);
+                control.reconciler.applyConfiguration(previous);
                 throw e;
             }
         });
         configuration = next;
         operatorAccess.replaceOperators(next.admin(), users);
-        admin.localSocket().setOpen(operatorAccess.hasLocalAccess());
+        localSocket.setOpen(operatorAccess.hasLocalAccess());
     }
 
     /// Reloads the configuration soon, and the certificates whose files have changed.
@@ -241,12 +332,12 @@ final class Gateway {
 
     /// @param file the one that this gateway runs with
     ReloadPreview reloadPreview(Path file) {
-        return new ReloadPreview(file, configuration, control.lockouts());
+        return new ReloadPreview(file, configuration, control.lockouts);
     }
 
     private String scrape() {
         lostAtLastScrape = LostMessages.read(meters());
-        return meters().scrape();
+        return metrics.scrape();
     }
 
     /// The losses that no scrape has shown.
@@ -255,7 +346,7 @@ final class Gateway {
     }
 
     Map<String, String> discoveryAnswers() {
-        return control.discovery().answers();
+        return control.discovery.answers();
     }
 
     TlsHandover tlsHandover() {
@@ -272,11 +363,11 @@ final class Gateway {
     }
 
     DirectorReporter directorReporter() {
-        return control.directorTotals().reporter();
+        return control.directorTotals.reporter();
     }
 
     Optional<String> takeoverProblem() {
-        return control.discovery().takeoverProblem();
+        return control.discovery.takeoverProblem();
     }
 
     IncidentLog incidents() {
@@ -291,8 +382,8 @@ final class Gateway {
     /// reload that is running, which may be opening or closing sockets.
     synchronized void setBeingReplaced(boolean value) {
         beingReplaced = value;
-        if (storeComponents != null) {
-            storeComponents.copyWriter().setPaused(value);
+        if (store != null) {
+            store.copyWriter().setPaused(value);
         }
     }
 
@@ -305,16 +396,8 @@ final class Gateway {
     /// rosters and health checks are followed to the end, so revocations and drains reach what is still in flight.
     void giveWay() {
         reloader.close();
-        admin.localSocket().close();
-        data.shutdown().giveWay(control.controlChannel()::stop);
-        admin.events().close();
-        admin.server().finish(LAST_API_REQUESTS_TIMEOUT).await();
-    }
-
-    /// Stops as described in [GracefulShutdown], and returns once everything is closed.
-    void stop() {
-        while (!stops.isEmpty()) {
-            stops.pop().run();
-        }
+        localSocket.close();
+        data.shutdown().giveWay(control.channel::stop);
+        adminServer.finish(LAST_API_REQUESTS_TIMEOUT).await();
     }
 }

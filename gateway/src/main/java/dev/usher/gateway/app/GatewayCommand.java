@@ -198,7 +198,7 @@ final class GatewayCommand extends BaseCommand {
                     this::printFirstUser,
                     stop::register,
                     givenFile == null && flags.spool.folder == null);
-            var gateway = new Gateway(options, context().ticker());
+            var gateway = Gateway.start(options, context().ticker());
             // Before a predecessor lets go of its sockets.
             FatalErrors.started();
             sighup.onSignal(gateway::reload);

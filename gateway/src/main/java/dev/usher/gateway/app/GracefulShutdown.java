@@ -138,6 +138,13 @@ final class GracefulShutdown {
                 disconnected ? "" : ", some connections still open");
     }
 
+    /// After a failed start: closes listeners and spools, and waits for nobody.
+    void abort() {
+        listeners.stopListening();
+        dataPlane.cutAll().join();
+        dataPlane.spools().close();
+    }
+
     /// Serves the queues of handshakes, and returns how long that took. Half of the drain is kept for what follows.
     private Duration awaitHandshakes() {
         var limit = settings.drainTimeout().dividedBy(2);

@@ -2,36 +2,35 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.client.LocalSocket;
 import dev.usher.gateway.control.api.server.LocalApiServer;
-import io.vertx.core.http.HttpServer;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Opens and closes the gateway's [LocalSocket]. *Thread-safe:* one monitor. Its methods block.
 final class LocalSocketLifecycle {
 
     private static final System.Logger LOG = System.getLogger(LocalSocketLifecycle.class.getName());
-    private static final long LAST_REQUESTS_SECONDS = 3;
 
-    private final LocalApiServer api;
-    private final Supplier<String> description;
+    private final Vertx vertx;
+    private final Function<Path, LocalApiServer> verticles;
     private @Nullable LocalSocket socket;
-    private @Nullable HttpServer server;
+    private @Nullable String deployment;
 
-    LocalSocketLifecycle(LocalApiServer api, Supplier<String> description) {
-        this.api = api;
-        this.description = description;
+    /// @param verticles creates the server for a socket
+    LocalSocketLifecycle(Vertx vertx, Function<Path, LocalApiServer> verticles) {
+        this.vertx = vertx;
+        this.verticles = verticles;
     }
 
     /// If the socket cannot be opened, the gateway runs without it.
     synchronized void setOpen(boolean open) {
         if (!open) {
             close();
-        } else if (server == null) {
+        } else if (deployment == null) {
             open();
         }
     }
@@ -39,7 +38,7 @@ final class LocalSocketLifecycle {
     private void open() {
         try {
             socket = LocalSocket.create();
-            server = api.listen(socket.path(), description)
+            deployment = vertx.deployVerticle(verticles.apply(socket.path()))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
@@ -91,9 +90,9 @@ final class LocalSocketLifecycle {
             socket.delete();
             socket = null;
         }
-        if (server != null) {
-            server.shutdown(LAST_REQUESTS_SECONDS, TimeUnit.SECONDS).await();
-            server = null;
+        if (deployment != null) {
+            vertx.undeploy(deployment).await();
+            deployment = null;
         }
     }
 }

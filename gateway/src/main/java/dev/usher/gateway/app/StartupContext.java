@@ -6,14 +6,14 @@ import dev.usher.gateway.app.process.StartupSockets;
 import dev.usher.gateway.control.cluster.rules.DeclaredClustersAndListeners;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import java.nio.file.Path;
-import java.util.Deque;
 import java.util.function.Supplier;
 
-/// What the three builders of a [Gateway] share. Only the thread that starts the gateway adds to `stops`.
+/// What the parts of a [Gateway] share. *Thread-safe.*
 ///
 /// @param inUse gives the configuration, which a reload replaces
-/// @param stops what stops each component that was started, the last one first
+/// @param metrics where each part publishes its metrics
 record StartupContext(
         Path file,
         Supplier<GatewayConfiguration> inUse,
@@ -21,7 +21,7 @@ record StartupContext(
         SnapshotHolder snapshots,
         Ticker ticker,
         Timers timers,
-        Deque<Runnable> stops) {
+        MetricRegistry metrics) {
 
     GatewayConfiguration configuration() {
         return inUse.get();
@@ -29,10 +29,5 @@ record StartupContext(
 
     DeclaredClustersAndListeners declarations() {
         return DeclaredClustersAndListeners.of(configuration());
-    }
-
-    /// Has `stop` run before the stops of all that was started earlier.
-    void onStop(Runnable stop) {
-        stops.push(stop);
     }
 }

@@ -1,4 +1,4 @@
-/// The main class, and the start and shutdown of a gateway, whose three builders make all its components with plain
+/// The main class, and the start and shutdown of a gateway, which `Gateway` assembles from verticles and plain
 /// constructors. Started by operators; no other package of the product imports it.
 @NullMarked
 package dev.usher.gateway.app;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.reload.ServerCertificate;
 import dev.usher.gateway.control.channel.ServedClusters;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorHolds;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ class ControlChannelLifecycleIT {
     private final InterruptibleStore store;
     private final StoreComponents storeComponents;
     private final ClusterStateTracker clusterStates;
+    private final ServerCertificate certificate;
     private final ControlChannelLifecycle control;
 
     ControlChannelLifecycleIT(@TempDir Path folder) throws Exception {
@@ -50,9 +53,12 @@ class ControlChannelLifecycleIT {
                 store.store, SecretEncryptor.of(SecretEncryptor.newKey()), copy, false, Ticker.system());
         var configuration = declaring(8080);
         this.clusterStates = new ClusterStateTracker(configuration.clusters(), Ticker.system());
+        this.certificate = Objects.requireNonNull(ServerCertificate.load(
+                Objects.requireNonNull(configuration.control()).tls()));
         this.control = new ControlChannelLifecycle(
                 configuration,
                 storeComponents,
+                certificate,
                 new DirectorHolds(new ClusterStateTracker(List.of(), Ticker.system()), null, Ticker.system()),
                 new StartupSockets(new ServerSockets(Map.of()), null),
                 Ticker.system());
@@ -81,7 +87,7 @@ class ControlChannelLifecycleIT {
     @AfterEach
     void close() {
         control.stop();
-        control.close();
+        certificate.close();
         storeComponents.close();
     }
 

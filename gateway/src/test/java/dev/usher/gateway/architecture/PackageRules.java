@@ -343,7 +343,8 @@ record PackageRules(String root) {
             Map.entry("com.fasterxml.jackson", List.of("foundation.configreader", "gateway.data.relay.otlp")),
             Map.entry("io.airlift", List.of("gateway.data.relay.otlp")),
             Map.entry("org.snakeyaml", List.of("foundation.configreader", "gateway.app.cli")),
-            Map.entry("io.micrometer", List.of("gateway.data.observability", "gateway.app")),
+            Map.entry("io.micrometer", List.of("gateway.data", "gateway.control", "gateway.app")),
+            Map.entry("io.micrometer.prometheusmetrics", List.of("gateway.data.observability")),
             Map.entry("io.prometheus", List.of("gateway.data.observability", "gateway.app")),
             Map.entry("io.opentelemetry", List.of("gateway.data.observability")),
             Map.entry("picocli", List.of("gateway.app")));

@@ -33,29 +33,20 @@ import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.EndpointFailureListener;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.FallbackSwitches;
 import dev.usher.gateway.data.director.health.HealthMonitor;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
 import dev.usher.gateway.data.loop.DataPlaneOptions;
 import dev.usher.gateway.data.loop.EventLoopState;
-import dev.usher.gateway.data.loop.NettyResources;
+import dev.usher.gateway.data.loop.IngressVerticle;
 import dev.usher.gateway.data.net.CertificateLoadException;
-import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.observability.GatewayMeters;
-import dev.usher.gateway.data.relay.socket.ReadBatching;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import dev.usher.gateway.data.server.BoundListener;
 import dev.usher.gateway.data.server.DataPlane;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -88,34 +79,37 @@ public final class TestGateway implements AutoCloseable {
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final InMemoryAccessLog accessLog = new InMemoryAccessLog();
-    private final GatewayMeters meters = new GatewayMeters(
-            "test",
-            snapshots,
-            directorStates,
-            new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
+    private final GatewayMeters meters =
+            new GatewayMeters(new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
     private final AtomicInteger endedDrains = new AtomicInteger();
     private final List<DirectorRuntimeState> ejected = new CopyOnWriteArrayList<>();
     private final HealthMonitor healthMonitor;
-    private final EventLoopGroup acceptors;
+    private final Vertx vertx;
     private final EventLoopGroup eventLoops;
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final DataPlaneDependencies shared;
     private final DataPlane dataPlane;
     private final BoundListener listener;
+    private volatile boolean reportsDirectors;
 
     TestGateway(TestGatewayOptions options) {
         this.options = options;
         this.ticker = options.ticker;
-        var transport = options.epoll ? ReadBatching.epoll(true) : NioIoHandler.newFactory();
-        this.acceptors = new MultiThreadIoEventLoopGroup(1, transport);
-        this.eventLoops = new MultiThreadIoEventLoopGroup(options.eventLoops, transport);
+        var transport = new TestTransport(options);
+        this.vertx = transport.newVertx();
+        var netty = transport.on(vertx);
+        this.eventLoops = netty.eventLoops();
         this.healthMonitor = new HealthMonitor(
                 directorStates, this::onDirectorChanged, ticker, Timers.on(scheduler), this::onDown, null);
         this.shared = new DataPlaneDependencies(
                 snapshots,
                 directorStates,
+                () -> reportsDirectors ? healthMonitor.directorStatuses() : List.of(),
+                new FallbackSwitches(),
+                new Taps(),
                 meters,
+                new MetricRegistry(),
                 accessLog,
                 ticker,
                 endpointObserver(),
@@ -128,16 +122,8 @@ public final class TestGateway implements AutoCloseable {
                         new SpoolOwner("it", options.dataDir, options.dataDir.resolve("gateway.yaml")),
                         options.checksHold,
                         () -> Duration.ofSeconds(30)));
-        this.dataPlane = new DataPlane(
-                shared,
-                new NettyResources(
-                        acceptors,
-                        eventLoops,
-                        this::newServerChannel,
-                        new ServerSockets(Map.of()),
-                        this::newChannel,
-                        options.connectionsPerDirector,
-                        options.bufferBytes));
+        this.dataPlane =
+                new DataPlane(IngressVerticle.deploy(vertx, shared, netty).await());
         dataPlane.verifyJwtsWith(JwtChecker.start(snapshots, Timers.on(scheduler), ticker));
         var drainer = new DirectorDrainer(
                 directorStates, dataPlane::cut, endedDrains::incrementAndGet, ticker, dataPlane::closeIdleUpstream);
@@ -182,25 +168,6 @@ public final class TestGateway implements AutoCloseable {
         };
     }
 
-    private ServerChannel newServerChannel() {
-        ServerChannel channel = options.epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
-        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
-            @Override
-            public void channelRead(ChannelHandlerContext ctx, Object message) {
-                ((Channel) message).config().setAllocator(options.allocator);
-                options.onAccepted.accept((Channel) message);
-                ctx.fireChannelRead(message);
-            }
-        });
-        return channel;
-    }
-
-    private Channel newChannel() {
-        Channel channel = options.epoll ? new EpollSocketChannel() : new NioSocketChannel();
-        channel.config().setAllocator(options.allocator);
-        return channel;
-    }
-
     public BoundListener listener() {
         return listener;
     }
@@ -219,7 +186,11 @@ public final class TestGateway implements AutoCloseable {
     }
 
     public Taps taps() {
-        return meters.taps;
+        return shared.taps();
+    }
+
+    public Vertx vertx() {
+        return vertx;
     }
 
     public DataPlane dataPlane() {
@@ -314,7 +285,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// Lets the verdict see the Directors; without this call, it finds none.
     public void reportDirectors() {
-        meters.directorStatuses(healthMonitor::directorStatuses);
+        reportsDirectors = true;
     }
 
     /// Runs `task` for each later snapshot, when it is current and its subscribers have not all returned.
@@ -408,7 +379,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// All metrics in Prometheus text format.
     public String metrics() {
-        return meters.scrape();
+        return shared.metrics().scrape();
     }
 
     private static int resultOf(CompletableFuture<Integer> future) {
@@ -486,11 +457,7 @@ public final class TestGateway implements AutoCloseable {
         options.stubs.forEach(StubDirector::close);
         options.closeOwnCertificates();
         scheduler.shutdownNow();
-        var terminations = List.of(
-                acceptors.shutdownGracefully(0, 5, TimeUnit.SECONDS),
-                eventLoops.shutdownGracefully(0, 5, TimeUnit.SECONDS));
-        terminations.forEach(termination ->
-                termination.awaitUninterruptibly(Duration.ofSeconds(10).toMillis()));
+        assertThat(vertx.close().toCompletionStage()).succeedsWithin(Duration.ofSeconds(30));
     }
 
     /// Loads the listener's certificate files again.

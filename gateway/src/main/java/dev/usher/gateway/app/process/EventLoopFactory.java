@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.process;
 
 import dev.usher.foundation.address.HostAndPort;
+import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
@@ -10,14 +11,16 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the Vert.x instances of the data plane and of the management API. Each has its own event loops,
-/// so that API requests delay no data plane connection.
+/// Creates the Vert.x instances of the data plane, the management API and the control channel. Each has its own event
+/// loops, so that neither API requests nor many sidecars that reconnect at once delay a connection of the data plane.
 public final class EventLoopFactory {
 
     private static final int CONNECTIONS_PER_DIRECTOR = 8192;
     private static final int WORKERS = 4;
+    private static final int CONTROL_CHANNEL_WORKERS = 2;
 
     /// This check of Vert.x only logs, and does not see the handlers of the data plane.
     private static final long BLOCKED_THREAD_CHECK_MILLIS = 10_000;
@@ -39,8 +42,14 @@ public final class EventLoopFactory {
                         : eventLoops));
     }
 
-    public static Vertx forManagementApi(ServerSockets sockets, List<HostAndPort> addresses) {
-        return forServers(options(1), sockets, addresses);
+    public static Vertx forManagementApi(ServerSockets sockets, GatewayConfiguration configuration) {
+        var addresses = Stream.concat(
+                Stream.of(configuration.admin().address()), Stream.ofNullable(configuration.metricsAddress()));
+        return forServers(options(1), sockets, addresses.toList());
+    }
+
+    public static VertxOptions controlChannelOptions() {
+        return options(1).setWorkerPoolSize(CONTROL_CHANNEL_WORKERS).setInternalBlockingPoolSize(1);
     }
 
     /// An instance whose servers use inherited sockets, and can hand theirs over.

@@ -8,7 +8,6 @@ import dev.usher.gateway.app.process.SystemInstantSource;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.CertificatesFromFiles;
 import dev.usher.gateway.data.net.TicketSecrets;
-import dev.usher.gateway.data.observability.GatewayMeters;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 
 /// Reloads the certificates of all listeners, and the gateway's client certificate, within seconds after their files
 /// changed. Files that cannot be read change nothing and are logged; certificates that were read but could not be
@@ -53,8 +53,8 @@ public final class CertificateReloader implements AutoCloseable {
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("certificate-reload").factory());
-    private final GatewayMeters meters;
     private final TicketSecrets ticketSecrets;
+    private volatile Map<String, ValidityPeriod> validities = Map.of();
 
     /// With the fingerprints of the files at the last check; none while they must be activated again.
     private final Map<WatchedCertificates, Map<Path, Object>> watched = new LinkedHashMap<>();
@@ -62,8 +62,7 @@ public final class CertificateReloader implements AutoCloseable {
     /// Why the files of some are not in use.
     private final Map<WatchedCertificates, CertificateLoadException> unusable = new ConcurrentHashMap<>();
 
-    public CertificateReloader(GatewayMeters meters, TicketSecrets ticketSecrets) {
-        this.meters = meters;
+    public CertificateReloader(TicketSecrets ticketSecrets) {
         this.ticketSecrets = ticketSecrets;
     }
 
@@ -94,6 +93,16 @@ public final class CertificateReloader implements AutoCloseable {
         return watched.keySet().stream()
                 .flatMap(entry -> CertificateUse.at(entry.place, entry.certificates.uses()).stream())
                 .toList();
+    }
+
+    /// When each certificate in use is valid, by its file. Does not block.
+    public Map<String, ValidityPeriod> validities() {
+        return validities;
+    }
+
+    /// The certificates in changed files that are not in use because of their dates. Does not block.
+    Stream<CertificateUse> refusedRenewals() {
+        return unusable.values().stream().flatMap(problem -> problem.refused().stream());
     }
 
     synchronized void remove(CertificatesFromFiles certificates) {
@@ -166,9 +175,6 @@ public final class CertificateReloader implements AutoCloseable {
                     .authorityValidity()
                     .forEach((file, validity) -> expiry.putIfAbsent(file.toString(), validity));
         }
-        meters.certificates(expiry);
-        meters.refusedRenewals(unusable.values().stream()
-                .flatMap(problem -> problem.refused().stream())
-                .toList());
+        validities = Map.copyOf(expiry);
     }
 }

@@ -3,6 +3,7 @@ package dev.usher.gateway.app.reload;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.LoadedConfig;
+import dev.usher.foundation.pem.CertificateUse;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.app.process.AlignedTimers;
@@ -13,7 +14,9 @@ import dev.usher.gateway.control.issuer.IssuerFiles;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.core.config.cluster.DirectorAuthorities;
 import dev.usher.gateway.data.net.CertificateLoadException;
-import dev.usher.gateway.data.observability.GatewayMeters;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -21,17 +24,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Reloads the configuration file when it changes, or on request. A configuration with a mistake, or with a
 /// change that needs a new process, is rejected completely.
 ///
 /// *Thread-safe:* all reloads run one after the other, on a thread of its own.
-public final class ConfigurationReloader implements AutoCloseable {
+public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
 
     private static final Logger LOG = System.getLogger(ConfigurationReloader.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
@@ -40,7 +45,8 @@ public final class ConfigurationReloader implements AutoCloseable {
     private final ConfigurationFileWatcher watcher;
     private final SourceFileWatcher sourceFiles;
     private final ConfigurationApplier applier;
-    private final GatewayMeters meters;
+    private final LongAdder applied = new LongAdder();
+    private final LongAdder refused = new LongAdder();
     private final Ticker ticker;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("config-reload").factory());
@@ -49,7 +55,7 @@ public final class ConfigurationReloader implements AutoCloseable {
     private String withoutChange = NO_CHANGE;
 
     /// Null unless certificates made the last reload fail.
-    private @Nullable CertificateLoadException certificateProblem;
+    private volatile @Nullable CertificateLoadException certificateProblem;
 
     private volatile ConfigurationLoadStatus status;
     private volatile List<String> listProblems = List.of();
@@ -68,13 +74,11 @@ public final class ConfigurationReloader implements AutoCloseable {
             ConfigurationFileWatcher watcher,
             GatewayConfiguration current,
             ConfigurationApplier applier,
-            GatewayMeters meters,
             Ticker ticker) {
         this.watcher = watcher;
         this.current = current;
         this.sourceFiles = new SourceFileWatcher(current.clusters(), ticker);
         this.applier = applier;
-        this.meters = meters;
         this.ticker = ticker;
         this.status = new ConfigurationLoadStatus(ticker.epochMillis(), null);
     }
@@ -114,6 +118,22 @@ public final class ConfigurationReloader implements AutoCloseable {
         return status.orProblems(listProblems);
     }
 
+    /// The certificates whose dates keep a changed configuration from being applied.
+    List<CertificateUse> refusedCertificates() {
+        var problem = certificateProblem;
+        return problem == null ? List.of() : problem.refused();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Map.of("applied", applied, "refused", refused)
+                .forEach((result, count) -> FunctionCounter.builder(
+                                "usher_config_reloads", count, LongAdder::doubleValue)
+                        .description("Configuration reloads, by result.")
+                        .tag("result", result)
+                        .register(registry));
+    }
+
     /// Applies changed lists without reading the configuration file, which may have a mistake of its own.
     private void checkSourceFiles(boolean requested) {
         listsChanged |= sourceFiles.check(requested);
@@ -149,13 +169,8 @@ public final class ConfigurationReloader implements AutoCloseable {
         return Instant.ofEpochMilli(ticker.epochMillis());
     }
 
-    private void setCertificateProblem(@Nullable CertificateLoadException problem) {
-        certificateProblem = problem;
-        meters.refusedInConfiguration(problem == null ? List.of() : problem.refused());
-    }
-
     private ReloadResult reload() {
-        setCertificateProblem(null);
+        certificateProblem = null;
         try {
             return applyIfReloadable(
                     GatewayConfiguration.loadToRun(watcher.file(), IssuerFiles::problems, sourceFiles));
@@ -164,7 +179,7 @@ public final class ConfigurationReloader implements AutoCloseable {
                     Outcome.REFUSED,
                     mistakes.mistakes().stream().map(ConfigMistake::toString).toList());
         } catch (CertificateLoadException problem) {
-            setCertificateProblem(problem);
+            certificateProblem = problem;
             return reject(Outcome.REFUSED, problem.problems());
         } catch (IOException problem) {
             return reject(Outcome.REFUSED, List.of(String.valueOf(problem.getMessage())));
@@ -197,7 +212,7 @@ public final class ConfigurationReloader implements AutoCloseable {
         }
         status = new ConfigurationLoadStatus(nowMillis, null);
         LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
-        meters.configReloaded(true);
+        applied.increment();
         return new ReloadResult(
                 Outcome.APPLIED,
                 List.of(changes),
@@ -217,7 +232,7 @@ public final class ConfigurationReloader implements AutoCloseable {
         status = new ConfigurationLoadStatus(status.loadedEpochMillis(), String.join("\n", problems));
         LOG.log(Level.WARNING, "configuration not reloaded, the old one stays in use; problems: {0}", problems.size());
         problems.forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));
-        meters.configReloaded(false);
+        refused.increment();
         return new ReloadResult(outcome, problems);
     }
 

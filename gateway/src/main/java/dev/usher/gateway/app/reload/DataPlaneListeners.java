@@ -96,6 +96,10 @@ public final class DataPlaneListeners implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        if (first != null) {
+            first.rollBack();
+            first = null;
+        }
         running.stream()
                 .map(BoundListener::certificates)
                 .filter(Objects::nonNull)

@@ -14,6 +14,7 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.count.DeviceAccounts;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner;
 import dev.usher.gateway.data.director.DirectorHealth;
@@ -21,14 +22,17 @@ import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.EndpointFailureListener;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.FallbackSwitches;
 import dev.usher.gateway.data.loop.DataPlaneDependencies;
 import dev.usher.gateway.data.loop.DataPlaneOptions;
+import dev.usher.gateway.data.loop.IngressVerticle;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.net.ServerSockets;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import dev.usher.gateway.data.server.DataPlane;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -129,8 +133,7 @@ final class WarmUpDataPlane implements AutoCloseable {
         var settings = configuration.gateway();
         var accessLog = AccessLog.open(logSettings);
         stops.push(accessLog::close);
-        var meters = new GatewayMeters(
-                "warm-up", snapshots, directors, new DeviceAccounts(settings.deviceAccounts(), ticker));
+        var meters = new GatewayMeters(new DeviceAccounts(settings.deviceAccounts(), ticker));
         var options = new DataPlaneOptions(
                 settings.loadShedding(),
                 _ -> false,
@@ -139,10 +142,21 @@ final class WarmUpDataPlane implements AutoCloseable {
                 new SpoolOwner(settings.name(), settings.dataDir(), Path.of("warm-up")),
                 false,
                 settings::drainTimeout);
-        var dataPlane = new DataPlane(
-                new DataPlaneDependencies(
-                        snapshots, directors, meters, accessLog, ticker, new IgnoredFailures(), null, options),
-                netty);
+        var dependencies = new DataPlaneDependencies(
+                snapshots,
+                directors,
+                List::of,
+                new FallbackSwitches(),
+                new Taps(),
+                meters,
+                new MetricRegistry(),
+                accessLog,
+                ticker,
+                new IgnoredFailures(),
+                null,
+                options);
+        var dataPlane =
+                new DataPlane(IngressVerticle.deploy(vertx, dependencies, netty).await());
         stops.push(dataPlane.spools()::close);
         stops.push(() -> dataPlane.cutAll().join());
         var snapshot = new SnapshotBuilder("").build(configuration.listeners(), configuration.clusters(), true);

@@ -8,10 +8,7 @@ import dev.usher.gateway.control.cluster.SidecarDrainTargets;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.control.store.StoreCopyCache;
 import dev.usher.gateway.core.model.DirectorName;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// @param servedClusters those of the start; later ones come by [ControlChannelServer#updateServedClusters]
 /// @param directorTraffic current traffic of each Director in the data plane; called a few times each
 /// second
-/// @param vertxFactory creates the channel's own instance of Vert.x
 public record ControlChannelDependencies(
         String gatewayName,
         Supplier<CertifiedKey> certificate,
@@ -32,5 +28,5 @@ public record ControlChannelDependencies(
         ServedClusters servedClusters,
         SidecarDrainTargets drainTargets,
         Supplier<Map<DirectorName, DirectorTrafficForSidecar>> directorTraffic,
-        Function<VertxOptions, Vertx> vertxFactory,
+
         Ticker ticker) {}

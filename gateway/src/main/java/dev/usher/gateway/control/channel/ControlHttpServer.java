@@ -39,14 +39,14 @@ record ControlHttpServer(ControlChannelSettings settings, Credentials credential
     /// @param authorityPem the authority that signs the client certificates of sidecars
     record Credentials(Supplier<CertifiedKey> own, Buffer authorityPem) {}
 
-    /// Binds the listener and returns once it accepts connections. Blocks.
+    /// Binds the listener and completes once it accepts connections.
     ///
     /// Connections are limited once their TLS handshake is done. Those without a client certificate count
     /// separately, so that they cannot use up the connections of sidecars.
     ///
     /// @param withCertificateMax for sidecars with a control stream: one connection each
     /// @param withoutCertificateMax for sidecars that enrol, for a moment
-    static ControlHttpServer open(
+    static Future<ControlHttpServer> open(
             Vertx vertx,
             ControlChannelSettings settings,
             Credentials credentials,
@@ -56,7 +56,7 @@ record ControlHttpServer(ControlChannelSettings settings, Credentials credential
         var withCertificate = new ControlConcurrencyLimit("connections with a certificate", withCertificateMax);
         var withoutCertificate =
                 new ControlConcurrencyLimit("connections without a certificate", withoutCertificateMax);
-        var server = vertx.createHttpServer(options(settings, credentials))
+        return vertx.createHttpServer(options(settings, credentials))
                 .connectionHandler(connection -> {
                     var peer = ControlChannelPeer.of(connection);
                     var limit = peer.certificate() == null ? withoutCertificate : withCertificate;
@@ -75,8 +75,7 @@ record ControlHttpServer(ControlChannelSettings settings, Credentials credential
                     }
                 })
                 .listen()
-                .await();
-        return new ControlHttpServer(settings, credentials, server);
+                .map(server -> new ControlHttpServer(settings, credentials, server));
     }
 
     int port() {

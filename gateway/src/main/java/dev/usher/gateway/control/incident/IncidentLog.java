@@ -6,6 +6,9 @@ import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.control.store.Store;
 import dev.usher.gateway.core.verdict.GatewayOverview;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// and
 /// the store are written on another thread, one round at a time. *Thread-safe:* one monitor, under which nothing
 /// blocks.
-public final class IncidentLog {
+public final class IncidentLog implements MeterBinder {
     /// How often an idle process notes that it is alive.
     private static final long ALIVE_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -167,5 +170,19 @@ public final class IncidentLog {
             return Place.STORE;
         }
         return writer.hasUsableFolder() ? Place.FOLDER : Place.MEMORY;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder(
+                        "usher_unclean_end_timestamp_seconds",
+                        () -> uncleanEnd().map(Incident::endedEpochMillis).orElse(0L) / 1000)
+                .description("When the process before this one was last alive, if it ended uncleanly, else 0.")
+                .register(registry);
+        Gauge.builder(
+                        "usher_unclean_end_messages",
+                        () -> uncleanEnd().map(Incident::amount).orElse(0L))
+                .description("About how many messages a process that ended uncleanly had only in memory, else 0.")
+                .register(registry);
     }
 }

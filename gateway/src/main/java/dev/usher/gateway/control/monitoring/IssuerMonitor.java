@@ -1,13 +1,14 @@
 package dev.usher.gateway.control.monitoring;
 
 import dev.usher.gateway.control.issuer.JwtChecker;
-import dev.usher.gateway.core.status.GaugeWriter;
+import dev.usher.gateway.core.status.MetricSource;
+import dev.usher.gateway.core.status.MetricWriter;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.core.verdict.TrafficUnit;
 import java.util.List;
 
 /// Shows in the status and the metrics whether the keys of issuers can be fetched. *Thread-safe.*
-public record IssuerMonitor(JwtChecker checker) {
+public record IssuerMonitor(JwtChecker checker) implements MetricSource {
 
     public List<Finding> findings() {
         return checker.issuers().stream()
@@ -34,7 +35,8 @@ public record IssuerMonitor(JwtChecker checker) {
                 null);
     }
 
-    public void write(GaugeWriter out) {
+    @Override
+    public void writeMetrics(MetricWriter out) {
         for (var issuer : checker.issuers()) {
             String[] labels = {"cluster", issuer.cluster().value(), "issuer", issuer.name()};
             out.gauge("usher_issuer_keys", "Keys of an issuer of JWTs that are in use.")

@@ -1,14 +1,17 @@
 package dev.usher.gateway.control.monitoring;
 
 import dev.usher.foundation.pem.ValidityPeriod;
-import dev.usher.gateway.control.api.AdminApiDependencies;
+import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.control.api.ConfigurationLoadStatus;
+import dev.usher.gateway.control.api.GatewayInfo;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
+import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.TokenDigest;
 import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.FigureFormat;
 import dev.usher.gateway.core.verdict.Finding;
@@ -34,25 +37,39 @@ public final class UpkeepFindings {
 
     private static final int PROBLEM_LENGTH_MAX = 300;
 
-    private final AdminApiDependencies api;
+    private final GatewayInfo gatewayInfo;
+    private final ClusterStateTracker clusterStates;
+    private final SnapshotHolder snapshots;
+    private final Function<TokenDigest, @Nullable Long> tokenLastUses;
+    private final Ticker ticker;
     private final Supplier<@Nullable CertificateAuthority> authority;
     private List<Finding> expiries = List.of();
     private long nextLookNanos;
 
-    public UpkeepFindings(AdminApiDependencies api, Supplier<@Nullable CertificateAuthority> authority) {
-        this.api = api;
+    public UpkeepFindings(
+            GatewayInfo gatewayInfo,
+            ClusterStateTracker clusterStates,
+            SnapshotHolder snapshots,
+            Function<TokenDigest, @Nullable Long> tokenLastUses,
+            Ticker ticker,
+            Supplier<@Nullable CertificateAuthority> authority) {
+        this.gatewayInfo = gatewayInfo;
+        this.clusterStates = clusterStates;
+        this.snapshots = snapshots;
+        this.tokenLastUses = tokenLastUses;
+        this.ticker = ticker;
         this.authority = authority;
-        this.nextLookNanos = api.ticker().nanos();
+        this.nextLookNanos = ticker.nanos();
     }
 
     public synchronized List<Finding> current() {
-        if (api.ticker().nanos() - nextLookNanos >= 0) {
-            nextLookNanos = api.ticker().nanos() + LOOK_INTERVAL_NANOS;
-            expiries = findExpiries(api.ticker().epochMillis());
+        if (ticker.nanos() - nextLookNanos >= 0) {
+            nextLookNanos = ticker.nanos() + LOOK_INTERVAL_NANOS;
+            expiries = findExpiries(ticker.epochMillis());
         }
-        var problem = api.gatewayInfo().configuration().get().reloadProblem();
+        var problem = gatewayInfo.configuration().get().reloadProblem();
         var findings = new ArrayList<Finding>();
-        api.clusterStates()
+        clusterStates
                 .duplicateSidecars()
                 .forEach((director, addresses) -> findings.add(ofDuplicateSidecars(director, addresses)));
         if (problem != null) {
@@ -63,7 +80,7 @@ public final class UpkeepFindings {
     }
 
     private Finding ofDuplicateSidecars(DirectorName director, String addresses) {
-        var clusters = api.clusterStates().settings().stream()
+        var clusters = clusterStates.settings().stream()
                 .filter(cluster -> cluster.directorNames().contains(director))
                 .map(ClusterSettings::name)
                 .toList();
@@ -82,11 +99,11 @@ public final class UpkeepFindings {
     }
 
     private List<Finding> findExpiries(long now) {
-        var certificates = new TreeMap<>(api.gatewayInfo().certificates().get());
-        certificates.putAll(CertificateGauges.validities(api.clusterStates().settings(), authority.get()));
-        var tokens = api.snapshots().current().clusters().values().stream()
+        var certificates = new TreeMap<>(gatewayInfo.certificates().get());
+        certificates.putAll(CertificateGauges.validities(clusterStates.settings(), authority.get()));
+        var tokens = snapshots.current().clusters().values().stream()
                 .filter(Cluster::enabled)
-                .flatMap(each -> ofTokens(each.name(), each.tokens().tokens(), api.tokenLastUses(), now).stream());
+                .flatMap(each -> ofTokens(each.name(), each.tokens().tokens(), tokenLastUses, now).stream());
         return Stream.concat(ofCertificates(certificates, now), tokens).toList();
     }
 

@@ -10,6 +10,8 @@ import dev.usher.gateway.core.config.cluster.ClusterSidecars;
 import dev.usher.gateway.core.config.cluster.ClusterTls;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.status.LastReadClusterRoster;
+import dev.usher.gateway.core.status.MetricSource;
+import dev.usher.gateway.core.status.MetricWriter;
 import dev.usher.membership.mesh.SidecarMeshAddress;
 import dev.usher.membership.mesh.SidecarToSidecarEncryption;
 import dev.usher.membership.protocol.EnrolledKeys;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// When a cluster changes, its watcher is updated rather than replaced, so that it keeps what it has read.
 /// *Thread-safe.*
-public final class RosterWatcherRegistry implements AutoCloseable {
+public final class RosterWatcherRegistry implements AutoCloseable, MetricSource {
 
     private final Function<ClusterSidecars, @Nullable SidecarToSidecarEncryption> security;
     private final Supplier<EnrolledKeys> enrolledKeys;
@@ -120,11 +122,14 @@ public final class RosterWatcherRegistry implements AutoCloseable {
         watchers.put(cluster.name(), new WatchedCluster(connection, watcher));
     }
 
-    /// Number of rejected peers and roster entries, by cluster and reason.
-    public synchronized Map<ClusterName, Map<String, Long>> rejectionCounts() {
-        var counts = new HashMap<ClusterName, Map<String, Long>>();
-        watchers.forEach((name, watched) -> counts.put(name, watched.watcher.rejectionCounts()));
-        return counts;
+    @Override
+    public synchronized void writeMetrics(MetricWriter out) {
+        var refused = out.counter(
+                "usher_roster_refused",
+                "Mesh peers and roster entries that were rejected when a cluster's roster was read, by reason.");
+        watchers.forEach((cluster, watched) -> watched.watcher
+                .rejectionCounts()
+                .forEach((reason, count) -> refused.add(count, "cluster", cluster.value(), "reason", reason)));
     }
 
     /// Closes all watchers without waiting for them.

@@ -57,6 +57,12 @@ public record StoreComponents(
                 store, encryptor, copyCache, new StoreCopyWriter(copyFile, copyCache, ticker), sharedStore);
     }
 
+    /// Closes it after a failed start. The store copy may be that of a gateway that goes on, so it is not written.
+    public void abort() {
+        copyWriter.setPaused(true);
+        close();
+    }
+
     @Override
     public void close() {
         copyWriter.close();

@@ -1,6 +1,6 @@
 package dev.usher.gateway.core.status;
 
-/// Takes the gauges of the control plane during one scrape of the metrics. *Confined to one thread.*
+/// Takes the gauges during one scrape of the metrics. *Confined to one thread.*
 public interface GaugeWriter {
     /// Has one series for each certificate, with the label `certificate`. Both planes add to it.
     String CERTIFICATES = "usher_tls_certificate_not_after_seconds";
@@ -15,9 +15,9 @@ public interface GaugeWriter {
     /// The gauge of that name; the first call adds it to the scrape.
     Series gauge(String name, String help);
 
-    /// The series of one gauge.
+    /// The series of one metric. Counts stay below 2^53, so that a double holds them exactly.
     interface Series {
         /// @param labels names and values in turn; no two calls may have the same
-        void add(long value, String... labels);
+        void add(Number value, String... labels);
     }
 }

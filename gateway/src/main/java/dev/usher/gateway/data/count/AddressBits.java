@@ -25,11 +25,6 @@ final class AddressBits {
         return (before & 1L << bit) == 0;
     }
 
-    boolean mayContain(IpAddress address) {
-        int bit = bitOf(address);
-        return (words[bit >>> 6] & 1L << bit) != 0;
-    }
-
     private int bitOf(IpAddress address) {
         return (int) ((address.high() * MULTIPLIER + address.low()) * MULTIPLIER >>> shift);
     }

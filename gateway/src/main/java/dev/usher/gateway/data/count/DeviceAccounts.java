@@ -3,7 +3,9 @@ package dev.usher.gateway.data.count;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
+import dev.usher.gateway.core.status.MetricWriter;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -44,5 +46,18 @@ public final class DeviceAccounts {
         return table != null
                 ? table
                 : tables.computeIfAbsent(listener, _ -> new SenderTable(listener, accountsPerListenerMax, ticker));
+    }
+
+    public void writeMetrics(ListenerName listener, MetricWriter out) {
+        String[] labels = {"listener", listener.value()};
+        var accounts = read(listener);
+        out.gauge("usher_devices_seen", "Source addresses of which a listener has an account.")
+                .add(accounts.devices().size(), labels);
+        out.gauge("usher_devices_silent", "Those of them that have sent nothing for much longer than usual.")
+                .add(accounts.devices().stream().filter(DeviceStatus::silent).count(), labels);
+        out.counter("usher_devices_not_tracked", "Connections and sessions for whose account there was no room.")
+                .add(accounts.notTracked(), labels);
+        out.counter("usher_devices_replaced", "Accounts that were given up to make room for another.")
+                .add(accounts.replaced(), labels);
     }
 }

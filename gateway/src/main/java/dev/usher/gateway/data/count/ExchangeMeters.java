@@ -3,8 +3,10 @@ package dev.usher.gateway.data.count;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.SpanCounts;
+import dev.usher.gateway.core.status.MetricWriter;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,10 @@ public final class ExchangeMeters {
             .map(TimeUnit.MILLISECONDS::toNanos)
             .toArray();
 
+    private static final List<Double> BOUNDS_SECONDS = Stream.concat(
+                    LongStream.of(BOUNDS_NANOS).mapToObj(nanos -> nanos / 1e9), Stream.of(Double.POSITIVE_INFINITY))
+            .toList();
+
     public final LongAdder[] requests = adders(STATUS_CLASSES.size());
 
     public final Map<GrpcStatus, LongAdder> grpcCalls = adders(GrpcStatus.class);
@@ -49,10 +55,6 @@ public final class ExchangeMeters {
     public final LongAdder unsplitExports = new LongAdder();
 
     ExchangeMeters() {}
-
-    public static LongStream boundsNanos() {
-        return LongStream.of(BOUNDS_NANOS);
-    }
 
     private static LongAdder[] adders(int count) {
         return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
@@ -124,5 +126,54 @@ public final class ExchangeMeters {
     /// Counts a retry on another Director.
     public void retried() {
         retries.increment();
+    }
+
+    void writeMetrics(String listener, String cluster, MetricWriter out) {
+        var finished = out.counter(
+                "usher_requests", "Finished requests, by class of HTTP status; none if no status was sent.");
+        for (int i = 0; i < STATUS_CLASSES.size(); i++) {
+            finished.add(
+                    requests[i].sum(), "listener", listener, "cluster", cluster, "code_class", STATUS_CLASSES.get(i));
+        }
+        var calls = out.counter(
+                "usher_grpc_calls", "Finished gRPC calls by status, including those that the gateway rejected.");
+        grpcCalls.forEach((status, count) -> {
+            if (count.sum() > 0) {
+                calls.add(count.sum(), "listener", listener, "cluster", cluster, "grpc_status", status.name());
+            }
+        });
+        var outcomes = out.counter("usher_request_outcomes", "Finished requests, by what became of their data.");
+        fates.forEach((fate, count) -> {
+            var outcome = fate.name().toLowerCase(Locale.ROOT);
+            outcomes.add(count.sum(), "listener", listener, "cluster", cluster, "outcome", outcome);
+        });
+        var counts = Stream.of(durations).map(LongAdder::sum).toList();
+        out.histogram(
+                "usher_request_duration_seconds",
+                "Time from the first byte of a request to the last byte of its response.",
+                new MetricWriter.Buckets(BOUNDS_SECONDS, counts, totalNanos.sum() / 1e9),
+                "listener",
+                listener,
+                "cluster",
+                cluster);
+        if (splitExports.sum() > 0) {
+            writeSpans(listener, cluster, out);
+        }
+    }
+
+    private void writeSpans(String listener, String cluster, MetricWriter out) {
+        var spans =
+                out.counter("usher_trace_spans", "Spans of trace exports that were split, by what happened to them.");
+        spans.add(deliveredSpans.sum(), "listener", listener, "cluster", cluster, "outcome", "delivered");
+        spans.add(rejectedSpans.sum(), "listener", listener, "cluster", cluster, "outcome", "rejected");
+        spans.add(undeliveredSpans.sum(), "listener", listener, "cluster", cluster, "outcome", "undelivered");
+        out.counter(
+                        "usher_trace_spans_possibly_duplicated",
+                        "Spans that are sent again although a Director may have them.")
+                .add(possiblyDuplicatedSpans.sum(), "listener", listener, "cluster", cluster);
+        out.counter(
+                        "usher_trace_exports_not_split",
+                        "Trace exports that the gateway could not read, and a Director took.")
+                .add(unsplitExports.sum(), "listener", listener, "cluster", cluster);
     }
 }

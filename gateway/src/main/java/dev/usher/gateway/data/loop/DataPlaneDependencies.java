@@ -2,23 +2,32 @@ package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
+import dev.usher.gateway.core.status.DataPlaneDirectorStatuses;
+import dev.usher.gateway.core.tap.Taps;
 import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.director.EndpointFailureListener;
 import dev.usher.gateway.data.director.FallbackSwitch;
+import dev.usher.gateway.data.director.FallbackSwitches;
 import dev.usher.gateway.data.observability.AccessLog;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import java.util.Map;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /// What all event loops of the data plane share; each component is thread-safe.
 ///
+/// @param metrics where each part publishes its metrics
 /// @param endpointObserver is notified of endpoints that live traffic found failing or that were ejected
 /// @param clientCertificate has what Directors get that ask for a certificate; null for none
 public record DataPlaneDependencies(
         SnapshotHolder snapshots,
         DirectorStateRegistry directorStates,
+        DataPlaneDirectorStatuses directorStatuses,
+        FallbackSwitches fallbackSwitches,
+        Taps taps,
         GatewayMeters meters,
+        MetricRegistry metrics,
         AccessLog accessLog,
         Ticker ticker,
         EndpointFailureListener endpointObserver,
@@ -26,7 +35,7 @@ public record DataPlaneDependencies(
         DataPlaneOptions options) {
 
     public Map<FallbackSwitch.Services, FallbackSwitch> fallbacks() {
-        return meters.fallbacks;
+        return fallbackSwitches.byServices;
     }
 
     /// Whether finished exchanges are logged.

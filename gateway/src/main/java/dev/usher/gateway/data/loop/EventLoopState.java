@@ -35,11 +35,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The connections and exchanges of one event loop, which it tells of snapshots, timeouts, failed Directors and the
-/// shutdown. *Confined to its event loop,* except the constructor.
+/// shutdown. An [IngressVerticle] owns it. *Confined to its event loop.*
 public final class EventLoopState {
 
     private static final System.Logger LOG = System.getLogger(EventLoopState.class.getName());
-    private static final Duration PERIOD = Duration.ofMillis(100);
+    static final Duration PERIOD = Duration.ofMillis(100);
 
     /// Exchanges in flight are looked at in every so many periodic runs.
     private static final int RUNS_PER_REVIEW = 5;
@@ -84,18 +84,12 @@ public final class EventLoopState {
     private long periodicRuns;
     private boolean closesDownstream;
 
-    EventLoopState(
-            DataPlaneDependencies shared,
-            NettyResources netty,
-            ProcessCondition condition,
-            ReconnectTargets targets,
-            DirectorConnections directorConnections,
-            List<EventLoopState> all,
-            EventLoop eventLoop) {
-        this.all = all;
+    EventLoopState(EventLoops.Shared common, EventLoop eventLoop) {
+        var shared = common.dependencies;
+        this.all = common.states;
         this.ticker = shared.ticker();
-        this.directorConnections = directorConnections;
-        this.condition = condition;
+        this.directorConnections = common.connections;
+        this.condition = common.condition;
         this.memory = condition.memory;
         this.tokenTraffic = new EventLoopTokenTraffic(condition.tokenBytes);
         this.eventLoop = eventLoop;
@@ -104,16 +98,15 @@ public final class EventLoopState {
         this.lag = condition.overload.addEventLoop(ticker.nanos() + PERIOD.toNanos());
         var random = RandomGenerator.of("Xoroshiro128PlusPlus");
         this.http = new HttpRelay(ticker, random, memory.heldBytesMax(), memory.bodyCopies, memory.unfinishedInput);
-        this.pools = new UpstreamPools(http, netty, shared.clientCertificate(), eventLoop);
-        this.clusters =
-                new EventLoopClusters(shared, pools, targets, condition.protocolFailures, this::reauthoriseLater);
+        this.pools = new UpstreamPools(http, common.netty, shared.clientCertificate(), eventLoop);
+        this.clusters = new EventLoopClusters(
+                shared, pools, common.reconnectTargets, condition.protocolFailures, this::reauthoriseLater);
         this.tallies = clusters.tallies;
         this.splits = new SplitQueue(eventLoop, memory.exports);
         this.splitsOfCopies = new SplitQueue(eventLoop, memory.copiedExports);
         this.fallbacks = new FallbackRouter(clusters, shared, condition::isDiscovering);
         this.drains = new EndpointDrains(
                 clusters, fallbacks, condition.reconnects, shared.options().drainTimeout());
-        var _ = Timers.on(eventLoop).every(PERIOD, this::runPeriodicTasks);
     }
 
     private void executeUnlessEnded(Runnable task) {
@@ -271,7 +264,19 @@ public final class EventLoopState {
         });
     }
 
-    private void runPeriodicTasks() {
+    /// Cuts what is in flight, and closes the connections of clients and the pools.
+    void close() {
+        var cause = RejectionCause.SHUTTING_DOWN;
+        handshakes.cut(_ -> true, cause);
+        opening.cutAll(cause);
+        if (inFlight() > 0) {
+            cutAll(cause);
+        }
+        http.clients.closeIdle(_ -> true, cause);
+        pools.closeAll();
+    }
+
+    void runPeriodicTasks() {
         clusters.currentSnapshot();
         if (fallbacks.poll()) {
             relayGroups.forEach(RelayGroup::reauthorise);

@@ -20,15 +20,35 @@ public final class EventLoops {
 
     private final IdentityHashMap<EventLoop, EventLoopState> states = new IdentityHashMap<>();
 
-    public EventLoops(
-            DataPlaneDependencies shared, NettyResources netty, ProcessCondition condition, ReconnectTargets targets) {
-        var connections = new DirectorConnections();
-        var all = new CopyOnWriteArrayList<EventLoopState>();
-        for (var executor : netty.eventLoops()) {
-            var eventLoop = (EventLoop) executor;
-            states.put(eventLoop, new EventLoopState(shared, netty, condition, targets, connections, all, eventLoop));
+    public final Shared shared;
+
+    /// What the [IngressVerticle]s of one data plane have in common. Each part is thread-safe.
+    public static final class Shared {
+        public final DataPlaneDependencies dependencies;
+        public final NettyResources netty;
+        public final ProcessCondition condition;
+        public final ReconnectTargets reconnectTargets = new ReconnectTargets();
+        final DirectorConnections connections = new DirectorConnections();
+
+        /// Each verticle adds its own when it starts.
+        final List<EventLoopState> states = new CopyOnWriteArrayList<>();
+
+        Shared(DataPlaneDependencies dependencies, NettyResources netty) {
+            this.dependencies = dependencies;
+            this.netty = netty;
+            this.condition = new ProcessCondition(dependencies.options(), netty.bufferBytes(), dependencies.ticker());
         }
-        all.addAll(states.values());
+    }
+
+    /// Vert.x gives the instances of a deployment its event loops in turn, but does not promise that.
+    EventLoops(Shared shared) {
+        this.shared = shared;
+        shared.states.forEach(state -> states.put(state.eventLoop, state));
+        for (var eventLoop : shared.netty.eventLoops()) {
+            if (!states.containsKey(eventLoop)) {
+                throw new IllegalStateException("an event loop has no ingress verticle (expected: one on each)");
+            }
+        }
     }
 
     /// Runs `action` on each event loop, and does not wait for it.

@@ -259,12 +259,12 @@ public final class ListenerContext {
     }
 
     public boolean isTapped() {
-        return !shared.meters().taps.running().isEmpty();
+        return !shared.taps().running().isEmpty();
     }
 
     /// Null unless a tap runs.
     public @Nullable TapPoint tapPoint(@Nullable Token token) {
-        var taps = shared.meters().taps.running();
+        var taps = shared.taps().running();
         return taps.isEmpty() ? null : new TapPoint(taps, name, token == null ? null : token.name(), ticker);
     }
 

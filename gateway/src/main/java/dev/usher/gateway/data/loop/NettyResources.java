@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import java.util.stream.StreamSupport;
 
 /// The event loops of the data plane, which are those of Vert.x, and what is needed to open channels on
 /// them.
@@ -21,4 +22,9 @@ public record NettyResources(
         ServerSockets serverSockets,
         ChannelFactory<? extends Channel> channelFactory,
         int connectionsPerDirector,
-        long bufferBytes) {}
+        long bufferBytes) {
+
+    int eventLoopCount() {
+        return (int) StreamSupport.stream(eventLoops.spliterator(), false).count();
+    }
+}

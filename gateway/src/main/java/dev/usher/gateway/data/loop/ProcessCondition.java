@@ -9,6 +9,9 @@ import dev.usher.gateway.data.delivery.otlp.ExportLanes;
 import dev.usher.gateway.data.delivery.queue.ArrivalStamps;
 import dev.usher.gateway.data.policy.OverloadGuard;
 import dev.usher.gateway.data.policy.TokenByteLimiter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What all event loops must know of the process: whether memory is short, whether it is overloaded, and whether it
 /// shuts down. It also has the counts and paces that they share. *Thread-safe.*
-public final class ProcessCondition {
+public final class ProcessCondition implements MeterBinder {
 
     private static final Logger LOG = System.getLogger(ProcessCondition.class.getName());
 
@@ -128,5 +131,12 @@ public final class ProcessCondition {
     public boolean isPastStopDeadline(long nanos) {
         var deadline = stopDeadlineNanos;
         return deadline != null && nanos - deadline >= 0;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("usher_shedding_load", () -> overloadReason() == null ? 0 : 1)
+                .description("1 while the gateway is overloaded and refuses part of its traffic, else 0.")
+                .register(registry);
     }
 }

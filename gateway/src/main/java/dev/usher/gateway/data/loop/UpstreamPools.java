@@ -271,4 +271,9 @@ public final class UpstreamPools {
         pools.values().forEach(EndpointPools::checkPauses);
         pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));
     }
+
+    /// Closes each connection once no exchange uses it.
+    void closeAll() {
+        pools.values().forEach(EndpointPools::close);
+    }
 }

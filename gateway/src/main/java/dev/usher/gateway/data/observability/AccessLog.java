@@ -3,6 +3,9 @@ package dev.usher.gateway.data.observability;
 import dev.usher.foundation.log.WholeLines;
 import dev.usher.gateway.core.config.process.LogSettings.AccessLogSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Entries that do not fit into the queue are dropped and counted. Rejected connections come in floods:
 /// they get at most [AccessLogRateLimiter#LINES_PER_SECOND] lines a second and cause; metrics count them
 /// all.
-public interface AccessLog extends AutoCloseable {
+public interface AccessLog extends AutoCloseable, MeterBinder {
 
     /// Writes nothing.
     AccessLog DISABLED = _ -> {};
@@ -23,6 +26,13 @@ public interface AccessLog extends AutoCloseable {
     /// How many lines were lost because the queue was full or the file could not be written.
     default long dropped() {
         return 0;
+    }
+
+    @Override
+    default void bindTo(MeterRegistry registry) {
+        FunctionCounter.builder("usher_access_log_dropped", this, AccessLog::dropped)
+                .description("Access log lines dropped because the queue was full or writing failed.")
+                .register(registry);
     }
 
     /// Writes the queued lines, then stops. Lines that a stuck file or reader does not take are dropped.

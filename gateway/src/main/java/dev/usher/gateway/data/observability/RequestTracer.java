@@ -5,6 +5,9 @@ import dev.usher.gateway.core.config.process.TracingSettings;
 import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.RequestSpan;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Refused clients get none, as they could otherwise fill the operator's tracing system by setting the sampled flag.
 /// *Thread-safe;* only [#close] blocks.
-public final class RequestTracer implements AutoCloseable {
+public final class RequestTracer implements AutoCloseable, MeterBinder {
     private static final Duration LAST_EXPORT_TIMEOUT = Duration.ofSeconds(2);
     private static final int ATTRIBUTE_LENGTH_MAX = 256;
 
@@ -87,6 +90,17 @@ public final class RequestTracer implements AutoCloseable {
     /// How many sampled spans were `exported`, `failed` to be, or were `dropped` because too many waited.
     public Map<String, Long> spanCounts() {
         return queue.counts();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        for (var outcome : spanCounts().keySet()) {
+            FunctionCounter.builder(
+                            "usher_spans", this, tracer -> tracer.spanCounts().getOrDefault(outcome, 0L))
+                    .description("Sampled spans of requests, by what became of them.")
+                    .tag("outcome", outcome)
+                    .register(registry);
+        }
     }
 
     /// Exports what waits.

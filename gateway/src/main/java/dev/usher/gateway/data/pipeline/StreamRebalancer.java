@@ -11,6 +11,8 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ServiceName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.Director;
+import dev.usher.gateway.core.status.MetricSource;
+import dev.usher.gateway.core.status.MetricWriter;
 import dev.usher.gateway.data.director.ClusterRotationReader;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
@@ -20,7 +22,6 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.EventLoops;
 import dev.usher.gateway.data.loop.ProcessCondition;
 import dev.usher.gateway.data.loop.ReconnectTargets;
-import dev.usher.gateway.data.observability.GatewayMeters;
 import dev.usher.gateway.data.pipeline.RebalancePlanner.StreamLoad;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
@@ -43,8 +44,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the long-lived streams of all event loops, and moves them as the [RebalancePlanner] of each service says.
 ///
-/// *Confined to the timers' thread,* except [#request] and [#onDirectorChanged]. It never waits for an event loop.
-public final class StreamRebalancer {
+/// *Confined to the timers' thread,* except [#request], [#onDirectorChanged] and [#writeMetrics].
+/// It never waits for an event loop.
+public final class StreamRebalancer implements MetricSource {
     private static final Duration PERIOD = Duration.ofMillis(250);
 
     /// Counting visits every connection, so outside a round it happens only this often, for the metric.
@@ -59,6 +61,7 @@ public final class StreamRebalancer {
     private Map<ServiceKey, ServiceState> observed = Map.of();
     private @Nullable CompletableFuture<List<Census>> counting;
     private volatile @Nullable OnDemandTask periods;
+    private volatile Map<ServiceKey, Double> lastImbalances = Map.of();
     private boolean hasStreams;
     private boolean settled;
 
@@ -316,20 +319,28 @@ public final class StreamRebalancer {
     private void onCounted(List<Census> counts, Set<ServiceKey> due, long now) {
         hasStreams = !counts.isEmpty();
         var byEndpoint = counts.stream().collect(Collectors.groupingBy(census -> census.endpoint));
-        var imbalances = new ArrayList<GatewayMeters.StreamImbalance>();
+        var imbalances = new HashMap<ServiceKey, Double>();
         observed.forEach((key, service) -> {
             Function<DirectorRuntimeState, List<Census>> streamsOf =
                     director -> byEndpoint.getOrDefault(new EndpointKey(director, key.service()), List.of());
             Function<DirectorRuntimeState, StreamLoad> loads =
                     director -> load(streamsOf.apply(director), service.weights.getOrDefault(director, 0));
-            imbalances.add(new GatewayMeters.StreamImbalance(
-                    key.cluster(), key.service(), imbalance(service.inRotation, loads)));
+            imbalances.put(key, imbalance(service.inRotation, loads));
             if (due.contains(key)) {
                 var moves = Objects.requireNonNull(planners.get(key)).step(loads, service.settings, now);
                 moves.forEach(move -> moveOne(streamsOf.apply(move.from()), move.to(), now));
             }
         });
-        shared.meters().streamImbalances(imbalances);
+        lastImbalances = imbalances;
+    }
+
+    @Override
+    public void writeMetrics(MetricWriter out) {
+        var gauge = out.gauge(
+                "usher_stream_imbalance_ratio",
+                "Long-lived streams of the most loaded Director in rotation, divided by its fair share.");
+        lastImbalances.forEach(
+                (key, ratio) -> gauge.add(ratio, "cluster", key.cluster.value(), "service", key.service.value()));
     }
 
     private static StreamLoad load(List<Census> counts, int weight) {

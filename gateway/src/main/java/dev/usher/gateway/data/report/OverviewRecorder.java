@@ -188,7 +188,7 @@ public final class OverviewRecorder implements GatewayOverview {
                 return false;
             }
         }
-        for (var fallback : shared.meters().fallbacks.values()) {
+        for (var fallback : shared.fallbacks().values()) {
             if (fallback.isActive()) {
                 return false;
             }
@@ -222,10 +222,10 @@ public final class OverviewRecorder implements GatewayOverview {
 
     private List<ClusterFigures> clusters() {
         var snapshot = shared.snapshots().current();
-        var directors =
-                shared.meters().directorStatuses().stream().collect(Collectors.groupingBy(DirectorStatus::cluster));
+        var directors = shared.directorStatuses().directorStatuses().stream()
+                .collect(Collectors.groupingBy(DirectorStatus::cluster));
         var fallbacks = new HashMap<ClusterName, String>();
-        shared.meters().fallbacks.values().stream()
+        shared.fallbacks().values().stream()
                 .filter(FallbackSwitch::isActive)
                 .map(FallbackSwitch::services)
                 .forEach(each ->

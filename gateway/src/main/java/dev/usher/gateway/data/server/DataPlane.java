@@ -26,11 +26,12 @@ import dev.usher.gateway.data.loop.ExportSizeWarning;
 import dev.usher.gateway.data.loop.ListenerContext;
 import dev.usher.gateway.data.loop.NettyResources;
 import dev.usher.gateway.data.loop.ProcessCondition;
-import dev.usher.gateway.data.loop.ReconnectTargets;
 import dev.usher.gateway.data.loop.TokenUsageCollector;
 import dev.usher.gateway.data.net.ProcessFiles;
 import dev.usher.gateway.data.net.ReloadableCertificates;
 import dev.usher.gateway.data.observability.DecisionHistory;
+import dev.usher.gateway.data.observability.DirectorMetrics;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import dev.usher.gateway.data.pipeline.ConnectionAdmission;
 import dev.usher.gateway.data.pipeline.DataPlaneExplainer;
 import dev.usher.gateway.data.pipeline.HttpPipeline;
@@ -78,12 +79,12 @@ public final class DataPlane {
     private final StreamRebalancer rebalancer;
     private final TrafficHistoryRecorder trafficRecorder;
 
-    public DataPlane(DataPlaneDependencies shared, NettyResources netty) {
-        this.shared = shared;
-        this.netty = netty;
-        var reconnectTargets = new ReconnectTargets();
-        this.condition = new ProcessCondition(shared.options(), netty.bufferBytes(), shared.ticker());
-        this.loops = new EventLoops(shared, netty, condition, reconnectTargets);
+    /// @param loops those of the deployed ingress verticles
+    public DataPlane(EventLoops loops) {
+        this.loops = loops;
+        this.shared = loops.shared.dependencies;
+        this.netty = loops.shared.netty;
+        this.condition = loops.shared.condition;
         this.openFiles = new OpenFileBudget(shared, loops.states().size());
         this.admission = new ConnectionAdmission(condition, openFiles);
         this.http = new HttpPipeline(admission, loops, shared);
@@ -92,10 +93,24 @@ public final class DataPlane {
         this.spools = new Spools(
                 shared.options().spoolOwner(), shared.ticker(), new SecureRandom(), spool -> listenerOf(spool) != null);
         this.forecast = new BacklogForecast(spools::statuses, shared.ticker());
-        shared.meters().spools(spools::statuses, shared.ticker());
         this.overview = new OverviewRecorder(shared, loops, listeners, forecast::backlogs, condition.memory);
-        this.rebalancer = new StreamRebalancer(loops, condition, shared, reconnectTargets);
+        this.rebalancer = new StreamRebalancer(loops, condition, shared, loops.shared.reconnectTargets);
         this.trafficRecorder = new TrafficHistoryRecorder(shared.snapshots(), shared.directorStates(), shared.ticker());
+        publishMetrics(shared.metrics());
+    }
+
+    private void publishMetrics(MetricRegistry metrics) {
+        metrics.add(shared.meters());
+        metrics.add(new DirectorMetrics(shared.snapshots(), shared.directorStates(), shared.directorStatuses()));
+        metrics.add(shared.fallbackSwitches());
+        metrics.add(spools);
+        metrics.add(rebalancer);
+        metrics.bind(condition);
+        metrics.bind(shared.accessLog());
+        var tracer = shared.options().tracer();
+        if (tracer != null) {
+            metrics.bind(tracer);
+        }
     }
 
     /// The least time in which a UDP socket got half a buffer of datagrams, since the last call.

@@ -61,7 +61,7 @@ class AdminCommandsIT {
     @BeforeEach
     void serve(Vertx vertx, VertxTestContext started) throws Exception {
         environment.put(AdminApiClient.TOKEN_VARIABLE, "secret");
-        AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, apiDependencies())
+        AdminServer.deploy(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, apiDependencies())
                 .onSuccess(server -> environment.put(AdminApiClient.URL_VARIABLE, "http://127.0.0.1:" + server.port()))
                 .onComplete(started.succeedingThenComplete());
     }

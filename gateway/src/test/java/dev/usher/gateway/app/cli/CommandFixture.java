@@ -108,7 +108,7 @@ abstract class CommandFixture {
                 List.of(),
                 time);
         dependencies.incidents().observe(incidentSource);
-        var server = AdminServer.start(
+        var server = AdminServer.deploy(
                         vertx,
                         AdminServerBinding.plainHttp("127.0.0.1", 0),
                         null,

@@ -84,7 +84,8 @@ class ControlHttpServerIT {
                 new HostAndPort("127.0.0.1", 0), null, new CertificateFileSettings(files.certificate(), files.key()));
         var credentials = new ControlHttpServer.Credentials(
                 () -> TestCertificates.read(settings.tls()), Buffer.buffer(authority.caPem()));
-        return ControlHttpServer.open(vertx, settings, credentials, 0, MAX, _ -> {});
+        return ControlHttpServer.open(vertx, settings, credentials, 0, MAX, _ -> {})
+                .await();
     }
 
     private SSLSocket connect(int port) {

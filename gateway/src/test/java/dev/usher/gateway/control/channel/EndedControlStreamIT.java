@@ -20,7 +20,7 @@ class EndedControlStreamIT {
     @SuppressWarnings("unchecked") // A proxy has no type arguments.
     void aStatusAfterTheEndDoesNotShowTheSidecarAsConnected(@TempDir Path folder) {
         try (var control = TestControlChannel.open(folder, "edge-1")) {
-            var handler = control.server().streamHandler;
+            var handler = control.server().streamHandler();
             var director = new DirectorName("director-1");
             var stream = new SidecarControlStream(inert(GrpcServerRequest.class), handler, 1, false);
             stream.onAuthorised(

@@ -2,6 +2,7 @@ package dev.usher.gateway.control.channel;
 
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.control.certificate.CertificateAuthority;
 import dev.usher.gateway.control.cluster.ClusterStateTracker;
 import dev.usher.gateway.control.cluster.DirectorWithCurrentState;
@@ -50,6 +51,7 @@ final class TestControlChannel implements AutoCloseable {
     final FakeDrainTargets drainTargets = new FakeDrainTargets();
     private final Map<DirectorName, DirectorTrafficForSidecar> traffic = new ConcurrentHashMap<>();
     private final GatewayConfiguration configuration;
+    private final Vertx vertx = Vertx.vertx(EventLoopFactory.controlChannelOptions());
     private final SqlStore store;
     private final StoreCopyCache storeCopy;
     private @Nullable ControlChannelServer server;
@@ -173,13 +175,10 @@ final class TestControlChannel implements AutoCloseable {
                 ServedClusters.declared(configuration.clusters(), Set.of()),
                 drainTargets,
                 () -> Map.copyOf(traffic),
-                Vertx::vertx,
                 Ticker.system());
-        try {
-            server = new ControlChannelServer(settings, dependencies, streams);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new AssertionError(e);
-        }
+        var verticle = new ControlChannelServer(settings, dependencies, streams);
+        vertx.deployVerticle(verticle).await();
+        server = verticle;
     }
 
     /// Does what a gateway does after each change of its store.
@@ -193,7 +192,7 @@ final class TestControlChannel implements AutoCloseable {
 
     void stop() {
         if (server != null) {
-            server.stop();
+            vertx.undeploy(server.deploymentID()).await();
             server = null;
             FreePorts.awaitTcpClosed(port);
         }
@@ -246,6 +245,7 @@ final class TestControlChannel implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        vertx.close().await();
         store.close();
     }
 }

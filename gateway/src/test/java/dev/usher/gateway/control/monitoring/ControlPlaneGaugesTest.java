@@ -54,9 +54,9 @@ class ControlPlaneGaugesTest {
     /// By name and labels, separated by spaces.
     private final Map<String, Long> written = new HashMap<>();
 
-    private final GaugeWriter out = (name, _) ->
-            (value, labels) -> assertThat(written.put((name + " " + String.join(" ", labels)).strip(), value))
-                    .isNull();
+    private final GaugeWriter out = (name, _) -> (value, labels) -> assertThat(
+                    written.put((name + " " + String.join(" ", labels)).strip(), value.longValue()))
+            .isNull();
 
     @Test
     void findingsThatDifferOnlyInTheirSenderAreOneSeries() {

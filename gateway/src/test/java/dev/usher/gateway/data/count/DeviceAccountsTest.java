@@ -7,11 +7,10 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.net.IpAddress;
-import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import dev.usher.gateway.core.status.DeviceStatus;
 import dev.usher.gateway.core.status.ListenerDevices;
-import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.data.observability.GatewayMeters;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -182,13 +181,15 @@ class DeviceAccountsTest {
 
     @Test
     void metricsCountByListenerAndHaveNoAddress() {
-        var meters = new GatewayMeters("1", new SnapshotHolder(), new DirectorStateRegistry(), accounts);
+        var meters = new GatewayMeters(accounts);
+        var metrics = new MetricRegistry();
+        metrics.add(meters);
         meters.listener(SYSLOG).messages();
         meters.listener(new ListenerName("web"));
         sendEvery(1, MINUTE, 5);
         IntStream.of(2, 3, 4).forEach(source -> sendEvery(source, Duration.ofHours(1), 1));
 
-        assertThat(meters.scrape().lines().filter(line -> line.startsWith("usher_devices")))
+        assertThat(metrics.scrape().lines().filter(line -> line.startsWith("usher_devices")))
                 .containsExactlyInAnyOrder(
                         "usher_devices_seen{listener=\"syslog\"} 3.0",
                         "usher_devices_silent{listener=\"syslog\"} 1.0",

@@ -2,10 +2,10 @@ package dev.usher.gateway.data.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
 import dev.usher.gateway.core.config.process.GatewayProcessSettings;
+import dev.usher.gateway.core.exchange.AccessLogEntry;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.snapshot.Director;
@@ -21,11 +21,10 @@ import dev.usher.gateway.data.director.DirectorStateRegistry;
 import dev.usher.gateway.testkit.SampleClusters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,16 +33,26 @@ class GatewayMetersTest {
 
     private final SnapshotHolder snapshots = new SnapshotHolder();
     private final DirectorStateRegistry directorStates = new DirectorStateRegistry();
-    private final GatewayMeters meters = new GatewayMeters(
-            "1.2.3",
-            snapshots,
-            directorStates,
-            new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
+    private final MetricRegistry metrics = new MetricRegistry();
+    private final GatewayMeters meters =
+            new GatewayMeters(new DeviceAccounts(GatewayProcessSettings.DEVICE_ACCOUNTS_DEFAULT, Ticker.system()));
     private final ListenerMeters agents = meters.listener(new ListenerName("agents"));
     private final ExchangeMeters euWest = agents.forCluster(SampleClusters.EU_WEST);
 
+    private final AccessLog accessLog = new AccessLog() {
+        @Override
+        public void write(AccessLogEntry entry) {}
+
+        @Override
+        public long dropped() {
+            return 7;
+        }
+    };
+
     @BeforeEach
     void publishTwoDirectors() {
+        metrics.add(meters);
+        metrics.add(new DirectorMetrics(snapshots, directorStates, List::of));
         publish(1, SampleClusters.directors(2));
     }
 
@@ -56,7 +65,7 @@ class GatewayMetersTest {
         agents.handshakeFinished(true);
         agents.handshakeFinished(false);
 
-        assertThat(meters.scrape().lines())
+        assertThat(metrics.scrape().lines())
                 .contains(
                         "usher_listener_connections{listener=\"agents\"} 1.0",
                         "usher_connections_total{listener=\"agents\"} 2.0",
@@ -74,7 +83,7 @@ class GatewayMetersTest {
         euWest.retried();
         agents.unrouted().finished(404, 1_000, 0, 0);
 
-        assertThat(meters.scrape().lines())
+        assertThat(metrics.scrape().lines())
                 .contains(
                         "usher_requests_total{cluster=\"eu-west\",code_class=\"2xx\",listener=\"agents\"} 2.0",
                         "usher_requests_total{cluster=\"eu-west\",code_class=\"none\",listener=\"agents\"} 1.0",
@@ -92,7 +101,7 @@ class GatewayMetersTest {
         euWest.grpcFinished(99);
 
         var series = "usher_grpc_calls_total{cluster=\"eu-west\",grpc_status=";
-        assertThat(meters.scrape().lines().filter(line -> line.startsWith(series)))
+        assertThat(metrics.scrape().lines().filter(line -> line.startsWith(series)))
                 .containsExactlyInAnyOrder(
                         series + "\"OK\",listener=\"agents\"} 1.0",
                         series + "\"UNAVAILABLE\",listener=\"agents\"} 2.0",
@@ -106,7 +115,7 @@ class GatewayMetersTest {
         euWest.finished(200, TimeUnit.SECONDS.toNanos(31), 0, 0);
 
         var series = "{cluster=\"eu-west\",listener=\"agents\"";
-        assertThat(meters.scrape().lines())
+        assertThat(metrics.scrape().lines())
                 .contains(
                         "# TYPE usher_request_duration_seconds histogram",
                         "usher_request_duration_seconds_bucket" + series + ",le=\"0.001\"} 1",
@@ -126,7 +135,7 @@ class GatewayMetersTest {
         InFlightSlot.acquire(SampleClusters.endpoint(first));
 
         var series = "{cluster=\"eu-west\",director=\"director-1\"";
-        assertThat(meters.scrape().lines())
+        assertThat(metrics.scrape().lines())
                 .contains(
                         "usher_director_state" + series + ",state=\"healthy\"} 1.0",
                         "usher_director_state" + series + ",state=\"unhealthy\"} 0.0",
@@ -140,14 +149,14 @@ class GatewayMetersTest {
     void aRemovedDirectorHasNoMetrics() {
         publish(2, SampleClusters.directors(1));
 
-        assertThat(meters.scrape()).contains("director-1").doesNotContain("director-2");
+        assertThat(metrics.scrape()).contains("director-1").doesNotContain("director-2");
     }
 
     @Test
     void aDrainingDirectorIsReportedAsDrainingWhateverItsHealth() {
         publish(2, List.of(SampleClusters.director("director-1", 1).withEligibility(Eligibility.DRAINING)));
 
-        assertThat(meters.scrape())
+        assertThat(metrics.scrape())
                 .contains("director=\"director-1\",state=\"draining\"} 1.0")
                 .contains("director=\"director-1\",state=\"unknown\"} 0.0");
     }
@@ -156,17 +165,30 @@ class GatewayMetersTest {
     void reportsTheValuesOfOtherComponents() {
         setValuesOfOtherComponents();
 
-        assertThat(meters.scrape().lines())
-                .contains(
-                        "usher_config_reloads_total{result=\"applied\"} 1.0",
-                        "usher_config_reloads_total{result=\"refused\"} 1.0",
-                        "usher_tls_certificate_not_after_seconds{certificate=\"agents: gateway.crt\"} 1.8E9",
-                        "usher_tls_certificate_not_before_seconds{certificate=\"agents: gateway.crt\"} 1.7E9",
-                        "usher_roster_refused_total{cluster=\"eu-west\",reason=\"untrusted\"} 2.0",
-                        "usher_roster_refused_total{cluster=\"eu-west\",reason=\"word_replayed\"} 5.0",
-                        "usher_access_log_dropped_total 7.0")
+        assertThat(metrics.scrape().lines())
+                .contains("usher_access_log_dropped_total 7.0")
                 .anyMatch(line -> line.startsWith("usher_build_info{") && line.contains("version=\"1.2.3\""))
                 .anyMatch(line -> line.startsWith("jvm_memory_used_bytes{"));
+    }
+
+    @Test
+    void aPartThatRegistersAfterTheFirstScrapeIsInTheNext() {
+        assertThat(metrics.scrape()).doesNotContain("usher_access_log_dropped");
+
+        metrics.bind(accessLog);
+
+        assertThat(metrics.scrape()).contains("usher_access_log_dropped_total 7.0");
+    }
+
+    @Test
+    void sourcesShareAMetricAndEachIsReadOnceForAScrape() {
+        var reads = new AtomicInteger();
+        metrics.add(out -> out.gauge("reads", "Reads.").add(reads.incrementAndGet(), "part", "a"));
+        metrics.add(out -> out.gauge("reads", "Reads.").add(reads.incrementAndGet(), "part", "b"));
+
+        assertThat(metrics.scrape().lines())
+                .containsOnlyOnce("# TYPE reads gauge", "reads{part=\"a\"} 1.0", "reads{part=\"b\"} 2.0");
+        assertThat(reads).hasValue(2);
     }
 
     @Test
@@ -179,7 +201,7 @@ class GatewayMetersTest {
                 .redirectErrorStream(true)
                 .start();
         try (var in = promtool.outputWriter(StandardCharsets.UTF_8)) {
-            in.write(meters.scrape());
+            in.write(metrics.scrape());
         }
         var output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
@@ -188,13 +210,8 @@ class GatewayMetersTest {
     }
 
     private void setValuesOfOtherComponents() {
-        meters.configReloaded(true);
-        meters.configReloaded(false);
-        meters.certificates(Map.of(
-                "agents: gateway.crt",
-                new ValidityPeriod(Instant.ofEpochSecond(1_700_000_000), Instant.ofEpochSecond(1_800_000_000))));
-        meters.rosterRejections(() -> Map.of(SampleClusters.EU_WEST, Map.of("untrusted", 2L, "word_replayed", 5L)));
-        meters.accessLogDropped(() -> 7);
+        metrics.bind(new ProcessMetrics("1.2.3"));
+        metrics.bind(accessLog);
     }
 
     private void publish(long version, List<Director> directors) {

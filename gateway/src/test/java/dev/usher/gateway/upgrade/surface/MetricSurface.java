@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// Lists the metrics of a scrape, and tells whether the scrape has all that the source declares.
 final class MetricSurface {
     private static final Pattern WRITES_METRICS =
-            Pattern.compile("GaugeWriter|UdpMetric|SpoolMetric|io\\.prometheus|micrometer");
+            Pattern.compile("GaugeWriter|MetricWriter|io\\.prometheus|micrometer");
     private static final Pattern NAME = Pattern.compile("\"(usher_\\w+)\"");
 
     private MetricSurface() {}

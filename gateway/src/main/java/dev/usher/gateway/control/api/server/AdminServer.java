@@ -6,6 +6,7 @@ import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.certificate.ServerKeyOptions;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServer;
@@ -14,15 +15,18 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP server of the management API, the console, the health endpoints and the metrics; with TLS it offers HTTP/2.
-/// Serves the metrics on a second address too, for a scraper that must not reach the rest. *Thread-safe.*
-public final class AdminServer {
+/// The verticle of the management API, the console, the health endpoints and the metrics; with TLS it offers HTTP/2.
+/// Serves the metrics on a second address too, for a scraper that must not reach the rest.
+/// *Thread-safe* once it is deployed.
+public final class AdminServer extends VerticleBase {
 
     /// Concurrent requests of an HTTP/2 connection.
     static final int STREAMS_MAX = 32;
@@ -39,45 +43,64 @@ public final class AdminServer {
     private static final Pattern INVALID_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     private final AdminServerBinding binding;
-    private final HttpServer admin;
-    private final @Nullable HttpServer metrics;
+    private final @Nullable AdminServerBinding metricsBinding;
+    private final AdminApiDependencies dependencies;
 
-    private AdminServer(AdminServerBinding binding, HttpServer admin, @Nullable HttpServer metrics) {
+    /// That of the admin address, and then that of the metrics.
+    private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
+
+    private AdminServer(
+            AdminServerBinding binding,
+            @Nullable AdminServerBinding metricsBinding,
+            AdminApiDependencies dependencies) {
         this.binding = binding;
-        this.admin = admin;
-        this.metrics = metrics;
+        this.metricsBinding = metricsBinding;
+        this.dependencies = dependencies;
     }
 
-    /// Starts listening; fails with an IOException that names the address where one cannot be bound.
+    /// Completes once it listens; fails with an IOException that names the address where one cannot be bound.
     ///
     /// @param metrics second address, for the metrics only; null for none
-    public static Future<AdminServer> start(
+    public static Future<AdminServer> deploy(
             Vertx vertx,
             AdminServerBinding admin,
             @Nullable AdminServerBinding metrics,
             AdminApiDependencies dependencies) {
-        return listen(
-                        vertx,
-                        admin,
-                        "admin.address",
-                        connections -> AdminRouter.adminRouter(vertx, dependencies, connections))
-                .compose(adminServer -> {
-                    if (metrics == null) {
-                        return Future.succeededFuture(new AdminServer(admin, adminServer, null));
-                    }
-                    return listen(vertx, metrics, "metrics.address", _ -> AdminRouter.metrics(vertx, dependencies))
-                            .map(metricsServer -> new AdminServer(admin, adminServer, metricsServer))
-                            .recover(failure -> adminServer.close().transform(_ -> Future.failedFuture(failure)));
-                });
+        var verticle = new AdminServer(admin, metrics, dependencies);
+        return vertx.deployVerticle(verticle).map(verticle);
+    }
+
+    /// Binds one address after the other, as inherited sockets are assigned in that order. If the second fails,
+    /// Vert.x closes the first.
+    @Override
+    public Future<?> start() {
+        var admin = serve(binding, "admin.address", limiter -> AdminRouter.adminRouter(vertx, dependencies, limiter));
+        return metricsBinding == null
+                ? admin
+                : admin.compose(
+                        _ -> serve(metricsBinding, "metrics.address", _ -> AdminRouter.metrics(vertx, dependencies)));
+    }
+
+    /// Ends the event streams, and then closes every connection.
+    @Override
+    public Future<?> stop() {
+        dependencies.events().close();
+        // Each stream ends in a task on this event loop.
+        var streamsEnded = Future.<Void>future(ended -> context.runOnContext(ended::complete));
+        return streamsEnded.compose(_ -> onEachServer(HttpServer::close));
+    }
+
+    public Future<Void> undeploy() {
+        return vertx.undeploy(deploymentID());
     }
 
     public int port() {
-        return admin.actualPort();
+        return servers.getFirst().actualPort();
     }
 
     /// The port that serves only the metrics; -1 without one.
     public int metricsPort() {
-        return metrics == null ? -1 : metrics.actualPort();
+        return metricsBinding == null ? -1 : servers.getLast().actualPort();
     }
 
     /// Uses the current certificate for new connections. Blocks.
@@ -86,7 +109,7 @@ public final class AdminServer {
     public void reloadCertificate() throws IOException {
         try {
             // Forced, as Vert.x would ignore a second attempt with equal options.
-            var reloaded = admin.updateSSLOptions(options(binding).getSslOptions(), true);
+            var reloaded = servers.getFirst().updateSSLOptions(options(binding).getSslOptions(), true);
             reloaded.await(RELOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             throw new IOException("the server is busy, and takes them at a later try", late);
@@ -95,28 +118,26 @@ public final class AdminServer {
         }
     }
 
-    /// Stops listening, and closes each connection once it is idle, or after `limit`.
-    public Future<Void> finish(Duration limit) {
-        var closed = admin.shutdown(limit.toMillis(), TimeUnit.MILLISECONDS);
-        return metrics == null
-                ? closed
-                : Future.join(closed, metrics.shutdown(limit.toMillis(), TimeUnit.MILLISECONDS))
-                        .mapEmpty();
+    /// Ends the event streams, stops listening, and closes each connection once it is idle, or after `limit`.
+    public Future<?> finish(Duration limit) {
+        dependencies.events().close();
+        return onEachServer(server -> server.shutdown(limit.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    /// Stops listening and closes every connection.
-    public Future<Void> stop() {
-        var closed = admin.close();
-        return metrics == null ? closed : Future.join(closed, metrics.close()).mapEmpty();
+    private Future<?> onEachServer(Function<HttpServer, Future<Void>> action) {
+        return Future.join(servers.stream().map(action).toList());
     }
 
-    private static Future<HttpServer> listen(
-            Vertx vertx,
-            AdminServerBinding binding,
-            String key,
-            Function<AdminConnectionLimiter, Router> routerFactory) {
+    /// A worker builds the router, as that loads the classes of the whole API.
+    private Future<?> serve(AdminServerBinding address, String key, Function<AdminConnectionLimiter, Router> routes) {
         var connections = new AdminConnectionLimiter();
-        var router = routerFactory.apply(connections);
+        return vertx.executeBlocking(() -> routes.apply(connections))
+                .compose(router -> listen(address, key, connections, router))
+                .map(servers::add);
+    }
+
+    private Future<HttpServer> listen(
+            AdminServerBinding binding, String key, AdminConnectionLimiter connections, Router router) {
         var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsOptions(connections::add));
         return vertx.createHttpServer(options)
                 .connectionHandler(connection -> {

@@ -7,34 +7,61 @@ import dev.usher.gateway.control.api.operation.ApiResponse.JsonResponse;
 import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.authentication.LocalAccess;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Serves the management API on a Unix socket, where the right to open the socket is the only credential. It has
-/// connections of its own, so a crowded admin address does not keep commands out. *Immutable.*
+/// connections of its own, so a crowded admin address does not keep commands out. *Confined to its event loop.*
 ///
 /// Two operations exist only here. Commands of other versions call them, so keys may be added, but not changed.
-///
-/// @param url of the console
-public record LocalApiServer(Vertx vertx, AdminApiDependencies dependencies, String url) {
+public final class LocalApiServer extends VerticleBase {
 
     private static final int IDLE_SECONDS = 60;
+    private static final long LAST_REQUESTS_SECONDS = 3;
+
+    private final Path socket;
+    private final AdminApiDependencies dependencies;
+    private final String url;
+    private final Supplier<String> description;
+    private final AdminConnectionLimiter connections = new AdminConnectionLimiter();
+    private @Nullable HttpServer server;
 
     private record Identity(String url, String description) {}
 
     private record Link(String url, long expiresInSeconds) {}
 
     /// @param socket in a folder that no other user can enter
+    /// @param url of the console
     /// @param description tells this gateway from others on the machine; must not block
-    public Future<HttpServer> listen(Path socket, Supplier<String> description) {
-        var connections = new AdminConnectionLimiter();
+    public LocalApiServer(Path socket, AdminApiDependencies dependencies, String url, Supplier<String> description) {
+        this.socket = socket;
+        this.dependencies = dependencies;
+        this.url = url;
+        this.description = description;
+    }
+
+    @Override
+    public Future<?> start() {
+        return vertx.executeBlocking(this::router).compose(this::listen).onSuccess(bound -> server = bound);
+    }
+
+    @Override
+    public Future<?> stop() {
+        return Objects.requireNonNull(server).shutdown(LAST_REQUESTS_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Router router() {
         var owner = OperationAccessRule.ANY_USER;
-        var router = AdminRouter.local(
+        return AdminRouter.local(
                 vertx,
                 dependencies,
                 connections,
@@ -44,6 +71,9 @@ public record LocalApiServer(Vertx vertx, AdminApiDependencies dependencies, Str
                                 owner,
                                 ApiOperation.immediate(_ -> JsonResponse.ok(new Identity(url, description.get())))),
                         ApiOperation.post("/local/links", owner, ApiOperation.immediate(_ -> createLink()))));
+    }
+
+    private Future<HttpServer> listen(Router router) {
         var options = new HttpServerOptions()
                 .setMaxInitialLineLength(AdminServer.HEADER_BYTES_MAX)
                 .setHttp2ClearTextEnabled(false)

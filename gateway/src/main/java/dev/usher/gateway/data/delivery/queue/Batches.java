@@ -67,10 +67,6 @@ public final class Batches {
         return list.stream();
     }
 
-    boolean hasLastAttempt() {
-        return list.stream().anyMatch(MessageBatch::isLastAttempt);
-    }
-
     /// The earlier of `nanos` and the arrival of each batch.
     long earliestArrival(long nanos) {
         long earliest = nanos;

@@ -2,21 +2,25 @@ package dev.usher.gateway.data.delivery.spool;
 
 import dev.usher.foundation.time.Ticker;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
+import dev.usher.gateway.core.status.MetricSource;
+import dev.usher.gateway.core.status.MetricWriter;
 import dev.usher.gateway.core.status.SpoolStatus;
 import dev.usher.gateway.data.delivery.spool.SpoolOwner.ForeignSpoolException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// All spools of a gateway, also those whose listener is gone. *Thread-safe.*
-public final class Spools {
+public final class Spools implements MetricSource {
     private static final System.Logger LOG = System.getLogger(Spools.class.getName());
 
     private final SpoolOwner gateway;
@@ -132,5 +136,46 @@ public final class Spools {
 
     private static void warn(Path path, IOException failure) {
         LOG.log(System.Logger.Level.WARNING, "spool {0}: {1}", path, SpoolFiles.describe(failure));
+    }
+
+    @Override
+    public void writeMetrics(MetricWriter out) {
+        statuses().forEach(spool -> writeSpool(spool, ticker.epochMillis(), out));
+    }
+
+    private static void writeSpool(SpoolStatus spool, long nowEpochMillis, MetricWriter out) {
+        String[] labels = {"listener", spool.listener().value(), "folder", spool.folder()};
+        out.gauge("usher_spool_messages", "Messages on disk that no Director has confirmed.")
+                .add(spool.messages(), labels);
+        out.gauge("usher_spool_aside_messages", "The part of a spool's messages that stays refused, and is set aside.")
+                .add(spool.aside(), labels);
+        out.gauge("usher_spool_aside_bytes", "The part of a spool's disk space that is taken by messages set aside.")
+                .add(spool.asideBytes(), labels);
+        out.gauge("usher_spool_used_bytes", "Disk space that a spool takes.").add(spool.bytes(), labels);
+        out.gauge("usher_spool_limit_bytes", "Disk space that a spool may take; 0 for an orphaned one.")
+                .add(spool.sizeBytes(), labels);
+        out.gauge(
+                        "usher_spool_oldest_message_age_seconds",
+                        "Time since the oldest message of a spool arrived, apart from those aside; 0 if it has none.")
+                .add(ageSeconds(spool.oldestArrival(), nowEpochMillis), labels);
+        out.gauge("usher_spool_faulty", "1 while a spool's files cannot be written or read, else 0.")
+                .add(spool.fault() == null ? 0 : 1, labels);
+        out.gauge("usher_spool_orphaned", "1 for a spool that no listener replays, else 0.")
+                .add(spool.orphaned() ? 1 : 0, labels);
+        out.counter("usher_spool_written", "Messages written to a spool.").add(spool.written(), labels);
+        out.counter("usher_spool_replayed", "Messages that left a spool for a Director, or were deleted from it.")
+                .add(spool.replayed(), labels);
+        out.counter("usher_spool_damaged", "Messages lost in damaged files of a spool.")
+                .add(spool.damaged(), labels);
+        out.counter(
+                        "usher_spool_dropped",
+                        "Messages given up because a spool was full or faulty, or discarded from it.")
+                .add(spool.dropped(), labels);
+    }
+
+    private static long ageSeconds(@Nullable Instant arrival, long nowEpochMillis) {
+        return arrival == null
+                ? 0
+                : Math.max(0, TimeUnit.MILLISECONDS.toSeconds(nowEpochMillis - arrival.toEpochMilli()));
     }
 }

@@ -82,7 +82,7 @@ public final class ApiServerProcess {
                 SqlStore.open(settings.databaseLocation(), ticker),
                 DeclaredClustersAndListeners.of(configuration),
                 ticker);
-        var server = AdminServer.start(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, dependencies)
+        var server = AdminServer.deploy(vertx, AdminServerBinding.plainHttp("127.0.0.1", 0), null, dependencies)
                 .await(60, TimeUnit.SECONDS);
         System.out.println(READY_PREFIX + server.port() + ".");
         System.out.flush();

@@ -119,7 +119,7 @@ class AdminHttp2IT {
     void stopDoesNotWaitForEventStreams() throws Exception {
         openEventStream(1);
 
-        assertThat(server.adminServer().stop().toCompletionStage()).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(server.adminServer().undeploy().toCompletionStage()).succeedsWithin(Duration.ofSeconds(20));
     }
 
     @Test

@@ -69,7 +69,7 @@ class AdminServerIT {
 
     @BeforeEach
     void start(Vertx vertx, VertxTestContext started) throws Exception {
-        AdminServer.start(
+        AdminServer.deploy(
                         vertx,
                         AdminServerBinding.plainHttp("127.0.0.1", 0),
                         AdminServerBinding.plainHttp("127.0.0.1", 0),
@@ -378,7 +378,7 @@ class AdminServerIT {
     void failureToStartNamesTheAddressInUse(Vertx vertx) throws Exception {
         var taken = AdminServerBinding.plainHttp("127.0.0.1", port);
 
-        assertThat(AdminServer.start(vertx, taken, null, dependencies()).toCompletionStage())
+        assertThat(AdminServer.deploy(vertx, taken, null, dependencies()).toCompletionStage())
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("cannot listen on 127.0.0.1:" + port);
@@ -392,7 +392,7 @@ class AdminServerIT {
                 "127.0.0.1",
                 0,
                 () -> TestCertificates.read(new CertificateFileSettings(issued.certificate(), issued.key())));
-        var secure = AdminServer.start(vertx, binding, null, dependencies()).await(10, TimeUnit.SECONDS);
+        var secure = AdminServer.deploy(vertx, binding, null, dependencies()).await(10, TimeUnit.SECONDS);
 
         try (var trusting =
                 HttpClient.newBuilder().sslContext(certificates.clientContext()).build()) {

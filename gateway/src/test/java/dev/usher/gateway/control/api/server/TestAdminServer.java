@@ -50,7 +50,7 @@ public final class TestAdminServer {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final LoginAuthenticator logins;
-    private final AdminApiDependencies dependencies;
+    final AdminApiDependencies dependencies;
     private final AdminServer server;
 
     /// Without a store.
@@ -80,7 +80,7 @@ public final class TestAdminServer {
                 List.of(),
                 time);
         dependencies = TestApiDependencies.withDevices(base, SampleDeviceAccounts::all);
-        server = AdminServer.start(
+        server = AdminServer.deploy(
                         vertx,
                         new AdminServerBinding("127.0.0.1", 0, tls == null ? null : () -> TestCertificates.read(tls)),
                         null,

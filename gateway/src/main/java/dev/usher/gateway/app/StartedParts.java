@@ -1,0 +1,50 @@
+package dev.usher.gateway.app;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The parts that a [Gateway] has started, which it stops in reverse order. *Confined to one thread at a time.*
+final class StartedParts {
+
+    private record Part(Runnable stop, Runnable abort) {}
+
+    private final Deque<Part> parts = new ArrayDeque<>();
+
+    <T> T add(T part, Consumer<T> stop) {
+        return add(part, stop, stop);
+    }
+
+    /// @param abort replaces `stop` after a failed start, which waits for no sender and leaves no record of a run
+    <T> T add(T part, Consumer<T> stop, Consumer<T> abort) {
+        parts.push(new Part(() -> stop.accept(part), () -> abort.accept(part)));
+        return part;
+    }
+
+    /// @param part null if it is not configured
+    <T> @Nullable T addOptional(@Nullable T part, Consumer<T> stop) {
+        return addOptional(part, stop, stop);
+    }
+
+    <T> @Nullable T addOptional(@Nullable T part, Consumer<T> stop, Consumer<T> abort) {
+        return part == null ? null : add(part, stop, abort);
+    }
+
+    void stop() {
+        while (!parts.isEmpty()) {
+            parts.pop().stop.run();
+        }
+    }
+
+    /// @param failure why the start has failed; no later problem hides it
+    void abort(Exception failure) {
+        while (!parts.isEmpty()) {
+            try {
+                parts.pop().abort.run();
+            } catch (RuntimeException problem) {
+                failure.addSuppressed(problem);
+            }
+        }
+    }
+}
