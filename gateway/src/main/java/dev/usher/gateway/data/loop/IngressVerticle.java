@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Owns one event loop of the data plane: creates its [EventLoopState], runs its periodic work, and releases both.
 ///
 /// It has no `HttpServer`, which would cost twice the CPU. `DataPlane.bind` opens the listeners, which a reload
-/// changes, and they hand each connection to the Netty handlers of one event loop. *Confined to its event loop.*
+/// changes, and they hand each connection to the Netty handlers of one event loop. `HttpPipeline.serve` shows a
+/// request's way from there: allow-list, token and the choice of a Director. *Confined to its event loop.*
 public final class IngressVerticle extends VerticleBase {
 
     private final EventLoops.Shared shared;

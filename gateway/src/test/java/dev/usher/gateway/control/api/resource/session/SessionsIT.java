@@ -6,6 +6,7 @@ import static dev.usher.gateway.control.authentication.TestOperators.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.control.api.server.TestAdminServer;
+import dev.usher.gateway.control.authentication.OperatorAccounts;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.testkit.RawClient;
 import io.vertx.core.json.JsonObject;
@@ -44,6 +45,16 @@ class SessionsIT {
         assertThat(body.getString("csrf")).hasSize(43);
         assertThat(Instant.parse(body.getString("expires_at")).toEpochMilli())
                 .isEqualTo(server.time.epochMillis() + Duration.ofMinutes(30).toMillis());
+    }
+
+    @Test
+    void loginsAndSessionsGet503WhileTheUsersAreUnknown() throws Exception {
+        var login = login(ADA, PASSWORD);
+
+        server.logins().replaceAccounts(OperatorAccounts.unknown(null));
+
+        assertProblem(login(ADA, PASSWORD), 503, "store_unreachable");
+        assertProblem(send("GET", "/sessions/current", login, "", null), 503, "store_unreachable");
     }
 
     @Test
