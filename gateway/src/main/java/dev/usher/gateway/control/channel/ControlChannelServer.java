@@ -83,9 +83,8 @@ public final class ControlChannelServer extends VerticleBase {
     @Override
     public Future<?> start() {
         return vertx.executeBlocking(this::newStreamHandler)
-                .compose(streams -> vertx.executeBlocking(() -> grpcServer(streams))
-                        .compose(this::listen)
-                        .map(httpServer -> onListening(streams, httpServer)))
+                .map(Objects::requireNonNull)
+                .compose(this::serve)
                 .onSuccess(started -> running = started);
     }
 
@@ -101,6 +100,13 @@ public final class ControlChannelServer extends VerticleBase {
         var configurations = SidecarConfigurations.assignAndBuild(
                 dependencies.authority(), declaredClusters, dependencies.servedClusters());
         return new ControlStreamHandler(vertx, eventLoop, dependencies, configurations, streamsMax);
+    }
+
+    private Future<Running> serve(ControlStreamHandler streams) {
+        return vertx.executeBlocking(() -> grpcServer(streams))
+                .map(Objects::requireNonNull)
+                .compose(this::listen)
+                .map(httpServer -> onListening(streams, httpServer));
     }
 
     private GrpcServer grpcServer(ControlStreamHandler streamHandler) {

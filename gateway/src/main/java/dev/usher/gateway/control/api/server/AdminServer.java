@@ -16,6 +16,7 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -132,6 +133,7 @@ public final class AdminServer extends VerticleBase {
     private Future<?> serve(AdminServerBinding address, String key, Function<AdminConnectionLimiter, Router> routes) {
         var connections = new AdminConnectionLimiter();
         return vertx.executeBlocking(() -> routes.apply(connections))
+                .map(Objects::requireNonNull)
                 .compose(router -> listen(address, key, connections, router))
                 .map(servers::add);
     }

@@ -51,7 +51,10 @@ public final class LocalApiServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return vertx.executeBlocking(this::router).compose(this::listen).onSuccess(bound -> server = bound);
+        return vertx.executeBlocking(this::router)
+                .map(Objects::requireNonNull)
+                .compose(this::listen)
+                .onSuccess(bound -> server = bound);
     }
 
     @Override
