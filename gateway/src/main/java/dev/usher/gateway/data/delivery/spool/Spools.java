@@ -143,7 +143,7 @@ public final class Spools implements MetricSource {
         statuses().forEach(spool -> writeSpool(spool, ticker.epochMillis(), out));
     }
 
-    private static void writeSpool(SpoolStatus spool, long nowEpochMillis, MetricWriter out) {
+    static void writeSpool(SpoolStatus spool, long nowEpochMillis, MetricWriter out) {
         String[] labels = {"listener", spool.listener().value(), "folder", spool.folder()};
         out.gauge("usher_spool_messages", "Messages on disk that no Director has confirmed.")
                 .add(spool.messages(), labels);

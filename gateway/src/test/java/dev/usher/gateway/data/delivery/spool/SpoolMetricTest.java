@@ -1,9 +1,10 @@
-package dev.usher.gateway.data.observability;
+package dev.usher.gateway.data.delivery.spool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolStatus;
+import dev.usher.gateway.data.observability.MetricRegistry;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,9 +33,10 @@ class SpoolMetricTest {
                 0,
                 0);
 
-        assertThat(SpoolMetric.all(nowEpochMillis))
-                .filteredOn(metric -> metric.name().endsWith("_age_seconds"))
-                .map(metric -> metric.value().applyAsLong(spool))
-                .containsExactly(seconds);
+        var metrics = new MetricRegistry();
+        metrics.add(out -> Spools.writeSpool(spool, nowEpochMillis, out));
+
+        var series = "usher_spool_oldest_message_age_seconds{folder=\"/a.tcp\",listener=\"a\"} ";
+        assertThat(metrics.scrape().lines()).contains(series + (double) seconds);
     }
 }
