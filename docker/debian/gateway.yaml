@@ -27,15 +27,21 @@ log:
 #   advertise: NAME
 #   tls: {cert_file: gateway.crt, key_file: gateway.key}
 
+# With cluster_of, a sender's token or registered Device chooses its cluster, so a new cluster needs no change here.
+# The cluster main gets all other senders. Delete its routes to refuse them.
 listeners:
   - name: agents
     address: 127.0.0.1:8080
-    target: {cluster: main, service: http}
+    routes:
+      - target: {cluster_of: token, service: http}
+      - target: {cluster: main, service: http}
   # For Agents on other machines. The optional usher-gateway.socket holds this port, and needs this listener.
   # - name: agents-tls
   #   address: 0.0.0.0:8443
   #   tls: {certificates: [{cert_file: gateway.crt, key_file: gateway.key}]}
-  #   target: {cluster: main, service: http}
+  #   routes:
+  #     - target: {cluster_of: token, service: http}
+  #     - target: {cluster: main, service: http}
   # For Devices; delete these two if your Directors take no syslog. Each spool keeps messages below data_dir while no
   # Director takes them. Syslog has no token, so give the cluster an allow-list before you change the address to 0.0.0.0.
   - name: syslog-tcp
@@ -44,11 +50,15 @@ listeners:
     framing: auto
     token: not_required
     spool: {size: 1GiB}
-    target: {cluster: main, service: syslog_tcp}
+    routes:
+      - target: {cluster_of: device, service: syslog_tcp}
+      - target: {cluster: main, service: syslog_tcp}
   - name: syslog-udp
     protocol: udp
     address: 127.0.0.1:5514
     token: not_required
     receive_buffer: 32MiB # holds what arrives while a gateway starts
     spool: {size: 1GiB}
-    target: {cluster: main, service: syslog_udp}
+    routes:
+      - target: {cluster_of: device, service: syslog_udp}
+      - target: {cluster: main, service: syslog_udp}

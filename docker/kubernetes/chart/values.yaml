@@ -37,6 +37,10 @@ gateway:
         tls:
           certificates: [{cert_file: tls.crt, key_file: tls.key}]
         routes:
+          # Recommended: with these two, each token leads to its cluster, and a new cluster needs no route. They are
+          # no default, because an upgrade of the chart must not change where senders go.
+          # - {match: {path_prefix: /v1/}, target: {cluster_of: token, service: otlp_http}}
+          # - {target: {cluster_of: token, service: otlp_grpc}}
           - {match: {path_prefix: /v1/}, target: {cluster: main, service: otlp_http}}
           - {target: {cluster: main, service: otlp_grpc}}
       # Devices send no token: only the cluster's allow-list protects these two.
@@ -49,6 +53,8 @@ gateway:
         source_address: syslog_header
         # Both spools must fit into gateway.volumeSize.
         spool: {size: 256MiB}
+        # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
+        # routes: [{target: {cluster_of: device, service: syslog_tcp}}, {target: {cluster: main, service: syslog_tcp}}]
         target: {cluster: main, service: syslog_tcp}
       - name: syslog-udp
         protocol: udp
@@ -57,6 +63,8 @@ gateway:
         session: none
         source_address: syslog_header
         spool: {size: 256MiB}
+        # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
+        # routes: [{target: {cluster_of: device, service: syslog_udp}}, {target: {cluster: main, service: syslog_udp}}]
         target: {cluster: main, service: syslog_udp}
 
 services:

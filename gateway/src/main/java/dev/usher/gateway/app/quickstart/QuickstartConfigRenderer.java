@@ -55,6 +55,7 @@ record QuickstartConfigRenderer(
                 metrics: {address: "127.0.0.1:%d"}
                 log:
                   access: {format: json, file: %s}
+                # A sender's token or Device chooses its cluster. The cluster quickstart gets all other senders.
                 listeners:
                 %s""".formatted(
                         quoted(directory.stateDirectory()),
@@ -287,14 +288,18 @@ record QuickstartConfigRenderer(
                     framing: auto
                     token: not_required
                     spool: {size: 1GiB}
-                    target: {cluster: quickstart, service: syslog}
+                    routes:
+                      - target: {cluster_of: device, service: syslog}
+                      - target: {cluster: quickstart, service: syslog}
                   - name: syslog-udp
                     protocol: udp
                     director_protocol: tcp
                     address: "127.0.0.1:%1$d"
                     token: not_required
                     spool: {size: 1GiB}
-                    target: {cluster: quickstart, service: syslog}
+                    routes:
+                      - target: {cluster_of: device, service: syslog}
+                      - target: {cluster: quickstart, service: syslog}
                 """.formatted(ports.syslog());
     }
 
@@ -305,7 +310,9 @@ record QuickstartConfigRenderer(
                   - name: %s
                     protocol: http
                     address: "%s:%d"
-                %s    routes: [{target: {cluster: quickstart, service: http}}]
+                %s    routes:
+                      - target: {cluster_of: token, service: http}
+                      - target: {cluster: quickstart, service: http}
                 """.formatted(name, host, port, tls ? tlsSection : "");
     }
 

@@ -50,6 +50,10 @@ class QuickstartConfigRendererTest {
                         "[::1]:9080",
                         "127.0.0.1:6514",
                         "127.0.0.1:6514");
+        assertThat(configuration.listeners()).allSatisfy(listener -> {
+            assertThat(listener.routes().getFirst().clusterOf()).isNotNull();
+            assertThat(listener.routes().getLast().matchesEverything()).isTrue();
+        });
         assertThat(configuration.admin().address()).hasToString("127.0.0.1:9480");
         assertThat(requireNonNull(configuration.control()).address()).hasToString("127.0.0.1:9482");
         assertThat(requireNonNull(configuration.store()).databaseLocation())
