@@ -21,7 +21,7 @@ final class FailedRequestsRule {
         for (int age = 1; age <= STEPS; age++) {
             var step = traffic.step(TrafficSeries.STEPS - age);
             if (step != null) {
-                requests += step.requests();
+                requests += step.requests() + step.carriers();
                 failures += step.failures();
             }
         }

@@ -2,13 +2,15 @@ package dev.usher.gateway.core.status;
 
 /// What was relayed to a cluster or Director in one step of a [TrafficSeries]. *Immutable.*
 ///
-/// @param requests exchanges that began; for a Director, attempts
-/// @param failures those that ended with an error of gateway or Director, whenever they began
+/// @param requests exchanges that began, without `carriers`; for a Director, attempts
+/// @param failures requests and carriers that ended with an error of gateway or Director, whenever they began
 /// @param latencyP50Micros how long a Director took from a complete request to the start of its response; 0 if
 /// there was no response
 /// @param connections to Directors, at the end of the step
 /// @param inFlight exchanges at the end of the step
 /// @param messages syslog messages and datagrams that were written to a Director for the first time
+/// @param carriers connections, sessions and exports that began in order to carry messages. They have no
+/// counterpart on the other side of the gateway, and are not stored
 public record TrafficStep(
         long requests,
         long failures,
@@ -16,8 +18,21 @@ public record TrafficStep(
         int latencyP99Micros,
         int connections,
         int inFlight,
-        long messages) {
+        long messages,
+        long carriers) {
     public static final TrafficStep IDLE = new TrafficStep(0, 0, 0, 0, 0, 0, 0);
+
+    /// Without carriers.
+    public TrafficStep(
+            long requests,
+            long failures,
+            int latencyP50Micros,
+            int latencyP99Micros,
+            int connections,
+            int inFlight,
+            long messages) {
+        this(requests, failures, latencyP50Micros, latencyP99Micros, connections, inFlight, messages, 0);
+    }
 
     /// The traffic of two gateways together. Percentiles cannot be added, so each is the higher one.
     public TrafficStep plus(TrafficStep other) {
@@ -28,6 +43,7 @@ public record TrafficStep(
                 Math.max(latencyP99Micros, other.latencyP99Micros),
                 connections + other.connections,
                 inFlight + other.inFlight,
-                messages + other.messages);
+                messages + other.messages,
+                carriers + other.carriers);
     }
 }

@@ -45,6 +45,7 @@ public final class ClusterCounts {
         var before = inCharts;
         inCharts = totals.read();
         var growth = inCharts.since(before);
+        measured.carriers = growth.of(Count.SYSLOG_STREAMS_IN);
         measured.requests = growth.of(Count.REQUESTS_IN) + growth.of(Count.STREAMS_IN);
         measured.failures = growth.of(Count.FAILED);
         measured.messages = growth.of(Count.RELAYED);

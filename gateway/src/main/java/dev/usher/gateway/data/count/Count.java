@@ -41,6 +41,8 @@ public enum Count {
     /// This and the following counts are those of a [TrafficLedger].
     REQUESTS_IN,
     STREAMS_IN,
+    /// Connections with framing, which are not among [#STREAMS_IN].
+    SYSLOG_STREAMS_IN,
     HANDED_OVER,
     FAILED,
     RETRIED,

@@ -30,9 +30,15 @@ public final class InFlightSlot {
         return new InFlightSlot(endpoint);
     }
 
+    /// The same for an exchange of the gateway's own that carries messages.
+    public static InFlightSlot acquireCarrier(EndpointHealth endpoint) {
+        endpoint.director().countCarrier();
+        return acquire(endpoint);
+    }
+
     /// The same for a syslog connection or a UDP session. These are balanced by their number, and are no load.
     public static InFlightSlot acquireIdle(EndpointHealth endpoint) {
-        var slot = acquire(endpoint);
+        var slot = acquireCarrier(endpoint);
         slot.setIdle(true);
         return slot;
     }

@@ -91,7 +91,7 @@ public final class Totals {
         TrafficLedger ledger(long longestWaitMillis) {
             return new TrafficLedger(
                     of(Count.REQUESTS_IN),
-                    of(Count.STREAMS_IN),
+                    of(Count.STREAMS_IN) + of(Count.SYSLOG_STREAMS_IN),
                     of(Count.HANDED_OVER),
                     of(Count.FAILED),
                     of(Count.RETRIED),

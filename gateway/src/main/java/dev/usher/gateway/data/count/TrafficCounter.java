@@ -171,8 +171,8 @@ public record TrafficCounter(ListenerCounts listener, CountedRoute route, boolea
         tally().onSlowed(sender);
     }
 
-    public void onConnectionBegun() {
-        addToCluster(Count.STREAMS_IN, 1);
+    public void onConnectionBegun(boolean syslog) {
+        addToCluster(syslog ? Count.SYSLOG_STREAMS_IN : Count.STREAMS_IN, 1);
     }
 
     /// A connection without framing, which is the unit of its listener, has reached a Director.

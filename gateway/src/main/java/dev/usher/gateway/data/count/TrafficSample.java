@@ -17,6 +17,7 @@ public final class TrafficSample {
         public long requests;
         public long failures;
         public long messages;
+        public long carriers;
         public int connections;
         public int inFlight;
 
@@ -32,6 +33,7 @@ public final class TrafficSample {
             requests += other.requests;
             failures += other.failures;
             messages += other.messages;
+            carriers += other.carriers;
         }
 
         public TrafficStep toStep() {
@@ -42,7 +44,8 @@ public final class TrafficSample {
                     latency.percentileMicros(99),
                     connections,
                     inFlight,
-                    messages);
+                    messages,
+                    carriers);
         }
     }
 

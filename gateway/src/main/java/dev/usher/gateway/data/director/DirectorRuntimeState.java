@@ -39,6 +39,7 @@ public final class DirectorRuntimeState {
     private final LongAdder faults = new LongAdder();
 
     private final LongAdder messages = new LongAdder();
+    private final LongAdder carriers = new LongAdder();
     private final ConcurrentHashMap<EndpointHealth.Address, EndpointHealth> endpoints = new ConcurrentHashMap<>();
     private volatile HealthStatus healthCheckStatus = HealthStatus.NOT_CHECKED;
     private final AtomicInteger quotes = new AtomicInteger();
@@ -117,6 +118,16 @@ public final class DirectorRuntimeState {
     /// Counts syslog messages or datagrams that no Director had before.
     public void countMessages(long count) {
         messages.add(count);
+    }
+
+    /// Says that the exchange which is about to begin carries messages, and is no sender's request.
+    public void countCarrier() {
+        carriers.increment();
+    }
+
+    /// Their part of [#requests].
+    public long carriers() {
+        return carriers.sum();
     }
 
     public long messages() {

@@ -33,6 +33,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     /// Null for a request without a client's credentials.
     private @Nullable DirectorSessions sessions;
 
+    private boolean carriesMessages;
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
 
@@ -89,7 +90,8 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         exchange.triedDirectors().add(index);
         exchange.requestHead().directorHost = service.hosts()[index];
         exchange.summary().recordLatencyIn(service.poolsOf(index).latency);
-        slot = InFlightSlot.acquire(service.endpoints().endpoint(index));
+        var endpoint = service.endpoints().endpoint(index);
+        slot = carriesMessages ? InFlightSlot.acquireCarrier(endpoint) : InFlightSlot.acquire(endpoint);
         poolOf(service, index, http2, unusual).connect(timeouts.connect(), this);
     }
 
@@ -120,7 +122,7 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         TraceExport.start(exchange, directors, queue);
     }
 
-    /// For a request of the gateway's own, which does not count as one of the cluster.
+    /// For an export of syslog messages, which does not count as a request.
     ///
     /// @param partOwner null for any Director
     public static void connectTo(
@@ -128,7 +130,9 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
             EventLoopClusters clusters,
             ListenerTimeouts timeouts,
             HttpExchange part) {
-        new UpstreamConnector(clusters, null, timeouts, part).tryOnly(partOwner);
+        var connector = new UpstreamConnector(clusters, null, timeouts, part);
+        connector.carriesMessages = true;
+        connector.tryOnly(partOwner);
     }
 
     private void tryOnly(@Nullable DirectorRuntimeState partOwner) {

@@ -139,7 +139,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     }
 
     void start() {
-        counter.onConnectionBegun();
+        counter.onConnectionBegun(settings.syslog() != null);
         registry.add(this);
         updateCopy();
         state.tokenTraffic.count(authenticated, 1, 0, startedNanos);

@@ -27,8 +27,8 @@ public final class TrafficHistoryRecorder {
     private long endNanos;
     private volatile TrafficHistory history;
 
-    private record Totals(long requests, long failures, long messages) {
-        static final Totals ZERO = new Totals(0, 0, 0);
+    private record Totals(long requests, long failures, long messages, long carriers) {
+        static final Totals ZERO = new Totals(0, 0, 0, 0);
     }
 
     public TrafficHistoryRecorder(SnapshotHolder snapshots, DirectorStateRegistry directorStates, Ticker ticker) {
@@ -72,13 +72,17 @@ public final class TrafficHistoryRecorder {
 
     private TrafficSample.Measurements measure(DirectorRuntimeState director, TrafficSample sample) {
         var before = counted.getOrDefault(director, Totals.ZERO);
-        // The sum of requests misses an exchange that is just ending.
-        var now = new Totals(Math.max(before.requests, director.requests()), director.failures(), director.messages());
+        // The sum of requests misses an exchange that is just ending. Carriers are counted first, so read last.
+        long exchanges = director.requests();
+        long carriers = director.carriers();
+        var now = new Totals(
+                Math.max(before.requests, exchanges - carriers), director.failures(), director.messages(), carriers);
         counted.put(director, now);
         var measured = sample.of(director);
         measured.requests = now.requests - before.requests;
         measured.failures = now.failures - before.failures;
         measured.messages = now.messages - before.messages;
+        measured.carriers = now.carriers - before.carriers;
         measured.inFlight = director.inFlight();
         return measured;
     }

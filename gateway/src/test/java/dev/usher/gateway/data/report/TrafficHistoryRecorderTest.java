@@ -16,6 +16,7 @@ import dev.usher.gateway.testkit.SampleClusters;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +66,16 @@ class TrafficHistoryRecorderTest {
 
         time.advance(Duration.ofNanos(1));
         assertThat(step(0)).isSameAs(TrafficStep.IDLE);
+    }
+
+    @Test
+    void connectionsThatCarryMessagesAreNoRequests() {
+        InFlightSlot.acquireIdle(SampleClusters.endpoint(director)).release(false);
+        acquire().release(false);
+
+        time.advance(TrafficSeries.STEP);
+
+        assertThat(Objects.requireNonNull(step(179)).requests()).isEqualTo(1);
     }
 
     @Test
