@@ -2,7 +2,6 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.AdminApiException;
-import dev.usher.gateway.control.cluster.DeviceImport;
 import dev.usher.gateway.control.cluster.DeviceListReader;
 import dev.usher.gateway.control.cluster.DeviceListReader.DeviceLine;
 import io.vertx.core.json.JsonObject;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,9 +42,7 @@ final class ImportDevicesCommand extends ApiCommand {
         if (!table.ignoredColumns().isEmpty()) {
             note("Ignored columns: " + KnownNames.list(List.copyOf(table.ignoredColumns())));
         }
-        var batches = table.devices().stream()
-                .gather(Gatherers.windowFixed(DeviceImport.DEVICES_MAX))
-                .toList();
+        var batches = table.batches();
         var mistakes = new TreeMap<>(table.mistakes());
         for (var batch : batches) {
             check(batch, mistakes);

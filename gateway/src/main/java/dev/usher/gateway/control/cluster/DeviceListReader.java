@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a table of Devices, as people and spreadsheets save it, into the items of a [DeviceImport]. Without a header
@@ -29,7 +30,15 @@ public final class DeviceListReader {
     public record DeviceLine(int line, JsonObject device) {}
 
     /// @param mistakes by their lines, which are not among `devices`
-    public record DeviceTable(List<DeviceLine> devices, Set<String> ignoredColumns, Map<Integer, String> mistakes) {}
+    public record DeviceTable(List<DeviceLine> devices, Set<String> ignoredColumns, Map<Integer, String> mistakes) {
+
+        /// The rows of each request of the import.
+        public List<List<DeviceLine>> batches() {
+            return devices.stream()
+                    .gather(Gatherers.windowFixed(DeviceImport.DEVICES_MAX))
+                    .toList();
+        }
+    }
 
     private final DeviceTable table = new DeviceTable(new ArrayList<>(), new LinkedHashSet<>(), new TreeMap<>());
     private final Map<String, Integer> linesByUniqueValue = new HashMap<>();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param address its configured host, and its port
 /// @param routes the first ones, in their order
 /// @param routeCount of all routes
+/// @param writtenRoutes the first ones, up to one that matches everything
 /// @param connections open ones; for UDP, sessions
 /// @param requests that have ended; null unless its protocol is HTTP
 /// @param messages syslog messages or datagrams that it received, as in its ledger; null if it does not tell messages
@@ -26,6 +27,7 @@ public record ListenerStatus(
         String address,
         List<Route> routes,
         int routeCount,
+        List<WrittenRoute> writtenRoutes,
         List<Certificate> certificates,
         long connections,
         @Nullable Long requests,
@@ -42,6 +44,22 @@ public record ListenerStatus(
             @Nullable Target fallback,
             @Nullable Target copyTo,
             boolean tokenWaived) {}
+
+    /// What a sender needs to take a route of the file. With `cluster_of` it also holds for clusters to come.
+    ///
+    /// @param cluster null with `clusterOf`
+    /// @param host the name or pattern that it matches; null for any
+    /// @param examplePath of a POST request that it matches; null if there is none
+    /// @param conditions for people: those on headers, sources and Devices
+    /// @param token as the setting of a listener
+    public record WrittenRoute(
+            @Nullable ClusterName cluster,
+            @Nullable String clusterOf,
+            ServiceName service,
+            @Nullable String host,
+            @Nullable String examplePath,
+            List<String> conditions,
+            String token) {}
 
     /// `offered = copied + waiting + dropped`; `refused` and `possiblyLost` are parts of `copied`.
     public record Copies(

@@ -3,6 +3,9 @@ package dev.usher.gateway.data.server;
 import dev.usher.foundation.pem.ValidityPeriod;
 import dev.usher.foundation.setting.SettingsWriter;
 import dev.usher.gateway.core.config.listener.ClusterOf;
+import dev.usher.gateway.core.config.listener.ExamplePath;
+import dev.usher.gateway.core.config.listener.HttpListenerSettings;
+import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RouteMatch;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.ServiceTarget;
@@ -34,13 +37,16 @@ final class ListenerStatusReader {
         var ledger = listener.unit() == TrafficUnit.MESSAGES ? meters.messages().balance() : null;
         return new ListenerStatus(
                 listener.name,
-                settings.protocol().name().name().toLowerCase(Locale.ROOT),
+                lowerCase(settings.protocol().name()),
                 settings.address().toString(),
                 routes.stream()
                         .limit(ROUTES_MAX)
                         .map(rule -> route(rule, snapshot))
                         .toList(),
                 routes.size(),
+                writtenRoutes(
+                        settings,
+                        policy == null ? settings.routes() : policy.table().written()),
                 certificates(listener),
                 settings.protocol() instanceof UdpListenerSettings
                         ? meters.datagrams().sessions.sum()
@@ -55,12 +61,47 @@ final class ListenerStatusReader {
     private static ListenerStatus.Route route(RoutingRule rule, ConfigurationSnapshot snapshot) {
         var fallback = rule.target().fallback();
         var copy = rule.target().copyTo();
+        var conditions = new ArrayList<>(conditions(rule.match()));
+        if (rule.clusterOf() == ClusterOf.TOKEN) {
+            conditions.add("a token of " + rule.cluster());
+        }
         return new ListenerStatus.Route(
-                conditions(rule),
+                List.copyOf(conditions),
                 target(rule.target().first(), snapshot),
                 fallback == null ? null : target(fallback, snapshot),
                 copy == null ? null : target(copy.to(), snapshot),
                 rule.token() != null);
+    }
+
+    private static List<ListenerStatus.WrittenRoute> writtenRoutes(ListenerSettings listener, List<RoutingRule> rules) {
+        long reachable =
+                rules.stream().takeWhile(rule -> !rule.matchesEverything()).count() + 1;
+        return rules.stream()
+                .limit(Math.min(reachable, ROUTES_MAX))
+                .map(rule -> writtenRoute(listener, rule))
+                .toList();
+    }
+
+    private static ListenerStatus.WrittenRoute writtenRoute(ListenerSettings listener, RoutingRule rule) {
+        var match = rule.match();
+        var host = match.host();
+        var clusterOf = rule.clusterOf();
+        return new ListenerStatus.WrittenRoute(
+                rule.target().cluster(),
+                clusterOf == null ? null : lowerCase(clusterOf),
+                rule.service(),
+                host == null ? null : host.written(),
+                listener.protocol() instanceof HttpListenerSettings ? ExamplePath.of(rule) : null,
+                conditions(new RouteMatch(
+                        null, null, List.of(), match.headers(), List.of(), match.source(), match.deviceCluster())),
+                lowerCase(
+                        rule.token() == null
+                                ? listener.tokenRequirementAt(rule)
+                                : ListenerSettings.TokenRequirement.NOT_REQUIRED));
+    }
+
+    private static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private static ListenerStatus.Target target(ServiceTarget target, ConfigurationSnapshot snapshot) {
@@ -69,9 +110,9 @@ final class ListenerStatusReader {
     }
 
     /// Leaves out the values of headers, which may be credentials.
-    private static List<String> conditions(RoutingRule rule) {
+    private static List<String> conditions(RouteMatch match) {
         var conditions = new ArrayList<String>();
-        SettingsWriter.IN_FORCE.write(RouteMatch.KEYS, rule.match()).forEach((key, value) -> {
+        SettingsWriter.IN_FORCE.write(RouteMatch.KEYS, match).forEach((key, value) -> {
             Collection<?> values = switch (value) {
                 case null -> List.of();
                 case Map<?, ?> headers -> headers.keySet();
@@ -86,9 +127,6 @@ final class ListenerStatusReader {
                         .collect(Collectors.joining(", ", key + ": ", more)));
             }
         });
-        if (rule.clusterOf() == ClusterOf.TOKEN) {
-            conditions.add("a token of " + rule.cluster());
-        }
         return List.copyOf(conditions);
     }
 

@@ -1773,6 +1773,31 @@ paths:
         "401": {$ref: "#/components/responses/Unauthorized"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /read-devices:
+    post:
+      operationId: readDevices
+      summary: Read a table of Devices from a text
+      description: Takes CSV, as `usher import devices` does, and changes nothing. The import checks the values.
+      tags: [Devices]
+      x-permissions: [DEVICE_CREATE]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false, required: [text], properties: {text: {type: string}}}
+            example: {text: "name,type,address\nswitch-1,switch,10.1.0.9"}
+      responses:
+        "200":
+          description: The rows, and the lines that are none
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DeviceTable"}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "401": {$ref: "#/components/responses/Unauthorized"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/MediaType"}
+        "422": {$ref: "#/components/responses/Invalid"}
   /import-devices:
     post:
       operationId: importDevices
@@ -2982,6 +3007,20 @@ components:
               copy_to: {$ref: "#/components/schemas/GatewayRouteTarget"}
               token_waived: {type: boolean, description: Whether its requests need no token}
         route_count: {type: integer}
+        written_routes:
+          description: What senders need for the first 1000 routes of the file that can match; missing up to 0.5.0
+          type: array
+          items:
+            type: object
+            required: [cluster, cluster_of, service, host, example_path, conditions, token]
+            properties:
+              cluster: {type: [string, "null"], description: Null with cluster_of}
+              cluster_of: {type: [string, "null"], description: token or device}
+              service: {type: string}
+              host: {type: [string, "null"], description: The name or pattern that it matches}
+              example_path: {type: [string, "null"], description: Of a POST request that it matches}
+              conditions: {type: array, items: {type: string}, description: "Its conditions on headers, sources and Devices, for people"}
+              token: {enum: [as_cluster, required, not_required, first_line, client_certificate]}
         certificates:
           type: array
           items:
@@ -3038,7 +3077,7 @@ components:
       required: [requests, failures, latency_p50_ms, latency_p99_ms, connections, in_flight]
       properties:
         name: {type: string, description: Only in directors}
-        requests: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams that began"}
+        requests: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams that began, without the connections and exports that carry messages"}
         failures: {$ref: "#/components/schemas/TrafficValues", description: "Those that ended with an error of gateway or Director, whenever they began; for a Director, each attempt counts"}
         latency_p50_ms: {$ref: "#/components/schemas/TrafficValues", description: "How long a Director took from a complete request to the start of its response, within 7 %; null without responses"}
         latency_p99_ms: {$ref: "#/components/schemas/TrafficValues", description: "The 99th percentile of the same"}
@@ -3233,6 +3272,26 @@ components:
       properties:
         name: {$ref: "#/components/schemas/Name"}
         # keys of device
+    DeviceTable:
+      type: object
+      required: [batches, ignored_columns, mistakes]
+      properties:
+        batches:
+          description: Each has the rows for one import
+          type: array
+          items:
+            type: array
+            items:
+              type: object
+              required: [line, device]
+              properties:
+                line: {type: integer}
+                device: {type: object, additionalProperties: {type: string}, description: Without the keys of empty cells}
+        ignored_columns: {type: array, items: {type: string}}
+        mistakes:
+          description: The first 100
+          type: array
+          items: {type: object, required: [line, detail], properties: {line: {type: integer}, detail: {type: string}}}
     DeviceImport:
       type: object
       additionalProperties: false

@@ -97,6 +97,7 @@ class AuthorisationIT {
             Map.entry("GET /devices/{name}", "DEVICE_READ"),
             Map.entry("PATCH /devices/{name}", "DEVICE_UPDATE"),
             Map.entry("DELETE /devices/{name}", "DEVICE_DELETE"),
+            Map.entry("POST /read-devices", "DEVICE_CREATE"),
             Map.entry("POST /import-devices", "DEVICE_CREATE"),
             Map.entry("POST /activity/{id}/revert", "CLUSTER_UPDATE or DEVICE_UPDATE"),
             Map.entry("GET /activity/export", "CLUSTER_READ or DIRECTOR_READ or DEVICE_READ"),

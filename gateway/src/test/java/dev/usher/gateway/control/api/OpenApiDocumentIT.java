@@ -70,7 +70,7 @@ class OpenApiDocumentIT {
     void everyChangeSupportsDryRun() {
         assertThat(server.operations().stream()
                         .filter(operation -> !operation.isReadOnly()
-                                && !operation.path().matches("/(sessions|taps|read-sources).*")))
+                                && !operation.path().matches("/(sessions|taps|read-sources|read-devices).*")))
                 .hasSizeGreaterThan(10)
                 .allMatch(operation -> operation.limits().queryParameters().contains(ApiOperation.DRY_RUN));
     }

@@ -98,6 +98,7 @@ class OpenApiExamplesIT {
             "updateDevice",
             "listActivity",
             "revertActivity",
+            "readDevices",
             "importDevices",
             "deleteDevice",
             "deleteCluster",

@@ -16,6 +16,7 @@ import dev.usher.gateway.control.api.resource.cluster.SourceListApiHandler;
 import dev.usher.gateway.control.api.resource.cluster.TokenApiHandlers;
 import dev.usher.gateway.control.api.resource.device.DeviceAccountApiHandler;
 import dev.usher.gateway.control.api.resource.device.DeviceApiHandlers;
+import dev.usher.gateway.control.api.resource.device.DeviceTableApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.ActivityLogApiHandlers;
 import dev.usher.gateway.control.api.resource.diagnostics.ExplainApiHandler;
 import dev.usher.gateway.control.api.resource.diagnostics.GatewayApiHandler;
@@ -76,6 +77,7 @@ final class ApiOperationTable {
         operations.addAll(new RolloutApiHandlers(store).operations());
         operations.addAll(new GrowthApiHandlers(store).operations());
         operations.addAll(new DeviceApiHandlers(reader, store).operations());
+        operations.add(new DeviceTableApiHandler(vertx).operation());
         operations.add(new DeviceAccountApiHandler(reader, dependencies).operation());
         operations.add(new ExplainApiHandler(vertx, reader, dependencies).operation());
         operations.addAll(new TapApiHandlers(vertx, reader, dependencies).operations());

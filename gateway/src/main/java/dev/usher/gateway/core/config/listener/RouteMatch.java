@@ -70,7 +70,7 @@ public record RouteMatch(
             return new HostPattern(text.substring(wildcard ? 1 : 0).toLowerCase(Locale.ROOT), wildcard);
         }
 
-        private String written() {
+        public String written() {
             return matchesSubdomains ? "*" + name : name;
         }
     }

@@ -1,18 +1,22 @@
-// The end of the wizard: the first token, and what is left to do.
-import { send } from '../api.js';
-import { address, listing, objectUrl } from '../format.js';
+// The end of the wizard: the first token, where to send, and whether data arrives.
+import { can, get, send } from '../api.js';
+import { objectUrl } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { redraw } from '../page.js';
-import { commandBlock, newTokenNotice } from '../ui/copy.js';
+import { newTokenNotice } from '../ui/copy.js';
 import { button, notice } from '../ui/elements.js';
 import { field, Form, otherErrors, submitButton } from '../ui/form.js';
 import { perform } from '../ui/overlays.js';
-import { downloadConfig, hasDownload, listenersOf } from './cluster-actions.js';
+import { downloadConfig, hasDownload } from './cluster-actions.js';
+import { firstTrafficNotice, NO_TRAFFIC, readFirstTraffic } from './first-traffic.js';
 import { warningsOf } from './object-dialog.js';
+import { whereToSend } from './where-to-send.js';
 
 export class ClusterCreated {
   #token;
   #failed = false;
+  #whereToSend;
+  #traffic = NO_TRAFFIC;
 
   /** `tokenValues` are false if no token is wanted. */
   constructor(cluster, tokenValues) {
@@ -34,6 +38,18 @@ export class ClusterCreated {
     this.#failed = !this.#token;
     redraw();
     document.querySelector('.first [aria-invalid=true], .first button')?.focus();
+  }
+
+  async load() {
+    if (!can('CLUSTER_READ')) return this;
+    const [cluster, gateways, traffic] = await Promise.all([
+      get(`/clusters/${this.cluster.name}`),
+      get('/gateways', { limit: 1000 }),
+      readFirstTraffic(this.cluster, this.#traffic),
+    ]);
+    this.#whereToSend = whereToSend(cluster, gateways.items);
+    this.#traffic = traffic;
+    return this;
   }
 
   unsaved() {
@@ -67,10 +83,16 @@ export class ClusterCreated {
               `
             : nothing
         }
-        <li>
-          <h2>Send a first request</h2>
-          ${firstRequest(this.cluster)}
-        </li>
+        ${
+          this.#whereToSend
+            ? html`
+                <li>
+                  <h2>Send data</h2>
+                  ${firstTrafficNotice(this.#traffic)} ${this.#whereToSend}
+                </li>
+              `
+            : nothing
+        }
       </ol>
       <a class="button open ${this.#token ? '' : 'primary'}" href=${objectUrl('clusters', name)}>Open ${name}</a>
     `;
@@ -96,48 +118,10 @@ export class ClusterCreated {
     const forget = () => {
       this.#token = null;
       redraw();
-      document.querySelector('a.open').focus();
+      document.querySelector('a.open').focus({ preventScroll: true });
     };
     return this.#token
       ? newTokenNotice(this.#token, forget)
       : html`<p class="muted">${this.form.busy ? 'Creating it…' : 'Done.'}</p>`;
   }
-}
-
-const reachableAt = ({ host, port }) =>
-  address({ address: /^[0.:[\]]*$/.test(host) ? location.hostname : host, port });
-
-function deviceListeners(name) {
-  const described = (listener) =>
-    `${reachableAt(listener)} (${listener.tls ? 'TLS' : listener.protocol.toUpperCase()})`;
-  return html`
-    <p class="muted">
-      Point your Devices at ${listing(listenersOf(name).map(described))}. Each appears under Devices with its first data.
-    </p>
-  `;
-}
-
-function firstRequest({ name, access, health }) {
-  const listener = listenersOf(name).find(({ protocol }) => protocol === 'http');
-  if (!listener && listenersOf(name).length) return deviceListeners(name);
-  if (!listener) {
-    return html`
-      <p class="muted">
-        No listener of this gateway sends to ${name} yet. In the gateway's file, make this the <code>target</code> of a
-        listener or of one of its <code>routes</code>. This page notices it.
-      </p>
-      ${commandBlock(`{cluster: ${name}, service: ${health.service}}`, 'Copy target')}
-    `;
-  }
-  const url = `${listener.tls ? 'https' : 'http'}://${reachableAt(listener)}/v1/logs`;
-  const token = access.tokens.enabled ? ' -H "Authorization: Bearer $USHER_TOKEN"' : '';
-  return html`
-    <p class="muted">
-      Agents connect to the listener ${listener.name}.
-      ${listener.clusters.length > 1 ? `Use the host or path of its route to ${name}.` : nothing}
-      ${token ? html`Set <code>USHER_TOKEN</code> to the token.` : nothing}
-      ${listener.tls ? html`<code>ca.crt</code> is your private authority; leave it out for a public one.` : nothing}
-    </p>
-    ${commandBlock(`curl -i${listener.tls ? ' --cacert ca.crt' : ''}${token} --json '{}' ${url}`)}
-  `;
 }

@@ -11,11 +11,14 @@ import { ledgerFacts } from './backlog.js';
  * @typedef {{file: string, names: string[], not_after: string, expiring: boolean, expired: boolean}} Certificate
  * @typedef {'offered' | 'copied' | 'waiting' | 'dropped' | 'refused' | 'possibly_lost'} CopyCount
  * @typedef {{cluster: string, service: string} & Record<CopyCount, number>} Copies
+ * @typedef {Record<'cluster' | 'cluster_of' | 'host' | 'example_path', ?string>} RouteChoice
+ * @typedef {RouteChoice & {service: string, conditions: string[], token: string}} WrittenRoute
  * @typedef {object} Listener
  * @property {string} name
  * @property {string} protocol
  * @property {string} address
  * @property {Route[]} routes
+ * @property {WrittenRoute[]} [written_routes]
  * @property {number} route_count
  * @property {Certificate[]} certificates
  * @property {number} connections

@@ -35,7 +35,7 @@ const COLUMNS = [
 ];
 
 /** @param {Lockout} [lockout] */
-const needsAttention = (lockout) => lockout !== undefined && (lockout.count > 0 || !lockout.complete);
+export const needsAttention = (lockout) => lockout !== undefined && (lockout.count > 0 || !lockout.complete);
 
 /**
  * The preview as a part of a dialog.

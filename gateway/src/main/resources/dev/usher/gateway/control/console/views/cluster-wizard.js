@@ -74,11 +74,13 @@ export function clusterWizard() {
     sessionStorage.removeItem(DRAFT_KEY);
     created = new ClusterCreated(cluster, firstToken(form));
     await created.createToken();
+    await reload();
   }
 
   return {
     title: 'Create cluster',
     load: () =>
+      created?.load() ??
       get('/director-candidates', {
         type: form.get('/type'),
         search: query().search,

@@ -3,6 +3,7 @@ import { can, get, send } from '../api.js';
 import { ago, duration, number, size, time } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { page, query, urlWith } from '../page.js';
+import { askToImportDevices } from '../parts/device-import.js';
 import { askToEdit, confirmDeletion, warningsOf } from '../parts/object-dialog.js';
 import { tapLink } from '../parts/senders.js';
 import { button, link, muted, notice, status, table } from '../ui/elements.js';
@@ -25,9 +26,9 @@ const ABSENT = html`<span class="muted absent">–</span>`;
 const COLUMNS = [
   ['Device', (row) => row.name ?? row.address, 'wraps'],
   ['State', stateCell, 'grow'],
-  ['Type', (row) => row.type ?? 'Not registered', 'muted widest-only'],
-  ['Address', (row) => row.address ?? ABSENT, 'wraps widest-only'],
-  ['Listener', listenerCell, 'line labelled'],
+  ['Type', (row) => row.type ?? 'Not registered', 'muted wraps widest-only'],
+  ['Address', (row) => row.address ?? ABSENT, 'wraps ip widest-only'],
+  ['Listener', listenerCell, 'line labelled wraps'],
   ['Sends to', destination, 'line wraps'],
   ['Messages', ({ account }) => (account?.messages ? number(account.messages) : ABSENT), 'number line labelled'],
   ['Bytes', ({ account }) => (account ? size(account.bytes) : ABSENT), 'number wide-only'],
@@ -60,7 +61,7 @@ export function deviceList() {
     render: (result) => html`
       <div class="head">
         <h1>Devices</h1>
-        ${can('DEVICE_CREATE') ? button('Add Device', () => perform(askForDevice), 'primary end') : nothing}
+        ${can('DEVICE_CREATE') ? createButtons() : nothing}
       </div>
       ${result.not_tracked || result.replaced ? limitNotice() : nothing}
       ${
@@ -76,6 +77,12 @@ export function deviceList() {
     `,
   };
 }
+
+const createButtons = () => html`
+  <div class="end">
+    ${button('Import…', askToImportDevices)} ${button('Add Device', () => perform(askForDevice), 'primary')}
+  </div>
+`;
 
 function listenerFilter() {
   const names = (page.status?.listeners ?? []).filter(({ protocol }) => protocol !== 'http').map(({ name }) => name);
