@@ -18,6 +18,9 @@ const HEADINGS = {
 
 export const isRunning = (rollout) => rollout.id !== null && !rollout.ended_at;
 
+/** A worse condition of the cluster, such as a Director that stays down, hides that of the update. */
+export const hasFailed = (rollout, { condition }) => rollout?.state === 'failed' || condition.state === 'update_failed';
+
 const lastStep = (rollout, name) => rollout.steps.findLast((step) => step.director === name);
 const openStep = (rollout) => rollout.steps.find((step) => !step.ended_at);
 const command = (rollout, name, body) => send('POST', `/clusters/${rollout.cluster}/rollout/${name}`, { body });
@@ -39,22 +42,26 @@ export function rolloutSection(rollout, cluster) {
   const next = upcoming(rollout);
   if (rollout.id === null) return next;
   const { state, from, to, reason } = rollout;
-  const needsSomebody = ['paused', 'waiting'].includes(state) || cluster.condition.state === 'update_failed';
   const output = rollout.steps.findLast((step) => step.problem && step.output);
+  const failed = hasFailed(rollout, cluster);
   const details = output
     ? html`
-        <details>
+        <details ?open=${failed}>
           <summary>Output on ${output.director}</summary>
-          <pre>${output.output}</pre>
+          <pre class="output" tabindex="0" role="group" aria-label="Output">${output.output}</pre>
         </details>
       `
     : nothing;
+  const heading = html`<h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>`;
+  const needsSomebody = failed || ['paused', 'waiting'].includes(state);
+  const more = [details, failed ? nextStep(rollout) : nothing];
+  const cause = reason ? notice(needsSomebody ? 'warn' : 'off', shortReason(reason), more) : nothing;
   return html`
-    <section aria-label="Update">
+    <section aria-label="Update" class=${failed ? 'failed-update' : ''}>
+      ${failed ? [heading, cause] : nothing}
       <div class="update">
         <div>
-          <h2>Update ${from ? `from ${from} ` : ''}to ${to} ${HEADINGS[state]}</h2>
-          ${isRunning(rollout) ? progressBar(rollout) : nothing}
+          ${failed ? nothing : heading} ${isRunning(rollout) ? progressBar(rollout) : nothing}
           <p class="muted">${progress(rollout)} Started at ${time(rollout.started_at)} by ${rollout.started_by}.</p>
           ${rollout.steps.length ? [ledger(rollout), messageLedger(rollout.ledger), checksOnly(rollout)] : nothing}
         </div>
@@ -68,8 +75,20 @@ export function rolloutSection(rollout, cluster) {
             : nothing
         }
       </div>
-      ${reason ? notice(needsSomebody ? 'warn' : 'off', shortReason(reason), details) : nothing} ${next}
+      ${failed ? nothing : cause} ${next}
     </section>
+  `;
+}
+
+/** @param {{steps: {director: string, state: string}[]}} rollout one that has failed */
+function nextStep({ steps }) {
+  const last = steps.at(-1);
+  const repair = last?.state === 'failed' ? `Check ${last.director}, which may not be back at its version.` : nothing;
+  return html`
+    <p>
+      <strong>Next step:</strong> ${repair} Mend the cause and choose “Update Directors…” under Actions, or undo this
+      update.
+    </p>
   `;
 }
 

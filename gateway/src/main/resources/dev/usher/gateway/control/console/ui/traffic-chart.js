@@ -139,13 +139,6 @@ export function chart(plot) {
             }
             <path class="stroke total" d=${linePath(total, maximum)} />
           </svg>
-          ${layers
-            .filter((layer) => y(0) - y(layer.values[last]) >= 14)
-            .map(
-              (layer) => svg`
-          <text class="name" x="100%" dx="-8"
-            y=${y(layer.tops[last] - layer.values[last] / 2) + 4}>${layer.name}</text>`,
-            )}
           ${highest ? nothing : svg`<text x="50%" y=${y(maximum * 0.72)} text-anchor="middle">${plot.empty}</text>`}
           ${plot.spans.map((span) => spanMark(span, x(span.from), x(span.until ?? end)))}
           ${ticks(start, end).map(

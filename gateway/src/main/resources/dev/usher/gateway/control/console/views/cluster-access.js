@@ -152,7 +152,7 @@ function tokenTable(path, tokens, created) {
     'Tokens',
     tokens.toSorted((a, b) => isValidToken(b) - isValidToken(a)),
     [
-      ['Name', (token) => (isValidToken(token) ? token.name : muted(token.name))],
+      ['Name', (token) => (isValidToken(token) ? token.name : muted(token.name)), 'wraps'],
       ['Expires', expiry, 'line'],
       [
         'Last used',
@@ -160,10 +160,11 @@ function tokenTable(path, tokens, created) {
         'wide-only',
       ],
       ['Connections', (token) => number(token.connections), 'number labelled'],
-      ['Traffic', traffic, 'line'],
+      ['Traffic', traffic, 'line labelled'],
       ['Valid for', (token) => [scope(token), details(token)], 'grow'],
       can('CLUSTER_UPDATE') && ['Actions', actions, 'menu'],
     ],
+    'tokens',
   );
 }
 

@@ -7,7 +7,7 @@ import { clusterPage } from '../parts/cluster-header.js';
 import { directorActions, servicesText } from '../parts/director-actions.js';
 import { growthSection } from '../parts/growth.js';
 import { addAction, discoverySection, leavingDirectors, removeAction } from '../parts/pool.js';
-import { isRunning, rolloutHistory, rolloutSection, skipAction, stepCell, updateSpans } from '../parts/rollout.js';
+import { hasFailed, isRunning, rolloutHistory, rolloutSection, skipAction, stepCell, updateSpans } from '../parts/rollout.js';
 import { button, conditionCell, conditionStatus, link, muted, needsAttention, table } from '../ui/elements.js';
 import { actionsMenu, perform } from '../ui/overlays.js';
 import { trafficSection } from '../ui/traffic-chart.js';
@@ -34,7 +34,8 @@ export const clusterDetails = (name) => ({
       'details',
       html`
         ${discoverySection(cluster)} ${growthSection(name, growth, actionButton(downloadAction(cluster)))}
-        ${rollout ? rolloutSection(rollout, cluster) : nothing} ${trafficSection(traffic, history.flatMap(updateSpans))}
+        ${rollout ? rolloutSection(rollout, cluster) : nothing}
+        ${hasFailed(rollout, cluster) ? nothing : trafficSection(traffic, history.flatMap(updateSpans))}
         <section>
           <div class="head">
             <h2>Directors</h2>
@@ -43,6 +44,7 @@ export const clusterDetails = (name) => ({
           ${cluster.directors.length ? directorTable(cluster, traffic, rollout) : muted('None has been found yet.')}
           ${leavingDirectors(cluster)}
         </section>
+        ${hasFailed(rollout, cluster) ? trafficSection(traffic, history.flatMap(updateSpans)) : nothing}
         ${rolloutHistory(history.filter((earlier) => earlier.id !== rollout?.id))}
       `,
     ),
@@ -52,7 +54,7 @@ const actionButton = (action) => (action ? button(action.label, () => perform(ac
 
 function directorTable(cluster, traffic, rollout) {
   const pool = isPool(cluster);
-  const updating = rollout && (isRunning(rollout) || cluster.condition.state === 'update_failed');
+  const updating = rollout && (isRunning(rollout) || hasFailed(rollout, cluster));
   const series = ({ name }) => traffic.directors.find((director) => director.name === name);
   const rate = (kind) => (director) => {
     const last = series(director)?.[kind].at(-1);
@@ -77,7 +79,7 @@ function directorTable(cluster, traffic, rollout) {
       ({ connection }) => (connection === 'connected' ? muted('Sidecar online') : 'Sidecar offline'),
       'wide-only',
     ],
-    [pool ? 'Address' : 'Sidecar address', address, 'wide-only'],
+    [pool ? 'Address' : 'Sidecar address', address, 'wraps wide-only'],
     pool && ['Services', ({ services }) => servicesText(services), 'grow wide-only'],
     !pool && [
       'Version',

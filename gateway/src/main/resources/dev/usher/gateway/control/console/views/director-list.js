@@ -22,7 +22,7 @@ export function directorList() {
     ['Health', (director) => conditionCell(director.condition), 'grow'],
     ['Cluster', clusterOf],
     ['Type', (director) => TYPES[director.type], 'muted widest-only'],
-    ['Address', address, 'wide-only'],
+    ['Address', address, 'wraps wide-only'],
     ['Version', (director) => director.version ?? '–', 'wide-only'],
     rates.column,
     rates.messageColumn,
