@@ -109,9 +109,8 @@ class GuideIT {
     @Test
     @Tag("soak")
     void everyBlockOfTheClusterTutorialWorksAcrossRestores() throws IOException {
-        try (var postgresql = new GuideShell(databaseFolder, databaseFolder);
+        try (var _ = new ShellPostgresql(databaseFolder, Integer.parseInt(withFreePorts("5432")));
                 var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
-            startPostgresql(postgresql);
             try {
                 var parts = page("cluster-tutorial.md").split("(?m)^(?=## [67]\\. )", -1);
                 runSteps(shell, parts[0]);
@@ -127,8 +126,6 @@ class GuideIT {
             } catch (AssertionError failure) {
                 System.err.println(shell.logs());
                 throw failure;
-            } finally {
-                postgresql.run("$owner $bin/pg_ctl -D data stop -m immediate");
             }
         }
     }
@@ -150,20 +147,6 @@ class GuideIT {
         return PORT.matcher(text)
                 .replaceAll(port -> String.valueOf(
                         ports.computeIfAbsent(port.group(), _ -> Math.ceilDiv(FreePorts.reserveConsecutive(20), 10))));
-    }
-
-    /// PostgreSQL refuses to run as root.
-    private void startPostgresql(GuideShell shell) throws IOException {
-        shell.run(withFreePorts("""
-                bin=$(ls -d /usr/lib/postgresql/*/bin | tail -1)
-                echo change-me > password
-                if [ $UID = 0 ]; then
-                  chown postgres . password
-                  owner='setpriv --reuid=postgres --regid=postgres --init-groups'
-                fi
-                $owner $bin/initdb -D data -U usher -A scram-sha-256 --pwfile password -E UTF8 --no-locale --no-sync
-                $owner $bin/pg_ctl -D data -l log -o "-h 127.0.0.1 -p 5432 -k '' -F" start
-                """));
     }
 
     private void runStep(GuideShell shell, String step) throws IOException {

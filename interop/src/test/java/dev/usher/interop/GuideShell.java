@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /// One bash with an empty environment, into which a test pastes commands. It ends at the first one that fails.
 /// *Confined to one thread.*
-final class GuideShell implements AutoCloseable {
+public final class GuideShell implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Pattern SECRET = Pattern.compile("usher_[-\\w]{49}|(?<=shown this once: )\\S+");
 
@@ -22,7 +22,7 @@ final class GuideShell implements AutoCloseable {
     private final Process bash;
 
     /// @param folder for its home and its output; not in `target`, as both have tokens
-    GuideShell(Path folder, Path workingFolder) throws IOException {
+    public GuideShell(Path folder, Path workingFolder) throws IOException {
         this.folder = folder;
         var builder = new ProcessBuilder("bash", "-e", "-o", "pipefail")
                 .directory(workingFolder.toFile())
@@ -36,7 +36,7 @@ final class GuideShell implements AutoCloseable {
     }
 
     /// Returns what the commands printed, without secrets.
-    String run(String commands) throws IOException {
+    public String run(String commands) throws IOException {
         int start = output().length();
         var done = folder.resolve("done");
         Files.deleteIfExists(done);

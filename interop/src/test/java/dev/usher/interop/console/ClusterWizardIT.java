@@ -40,6 +40,7 @@ class ClusterWizardIT extends BrowserTestCase {
         keys.press("Enter");
         form.assertShows("Copied");
         var token = String.valueOf(form.page().evaluate("navigator.clipboard.readText()"));
+        form.assertShows("- target: {cluster_of: token, service: http}");
         gateway().route("keys");
         form.assertShows("curl -i");
         form.assertAccessibleAndFitsAPhone();
@@ -205,6 +206,33 @@ class ClusterWizardIT extends BrowserTestCase {
         form.click("Try again");
 
         assertThat(form.field("Token second")).not().isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    void theLastScreenFollowsTheRoutesAndTheTraffic() {
+        gateway().routes("""
+                {target: {cluster_of: token, service: absent}}, {target: {cluster: other, service: http}}, \
+                {target: {cluster_of: token, service: http}}""");
+        var form = selfManagedAtSecondStep("last");
+        form.field("Enable TLS").uncheck();
+        form.click("Next");
+        form.click("Create cluster");
+        form.assertShows("No listener reaches last yet");
+        var token = form.field("Token agents").inputValue();
+
+        gateway().routes("{match: {host: logs.example, path_prefix: /eu/}, target: {cluster: last, service: http}}");
+        form.assertShows("endpoint: " + gateway().agentUrl().replace("127.0.0.1", "logs.example") + "/eu");
+        gateway().routes("{match: {ingest: otlp_grpc}, target: {cluster_of: token, service: http}}");
+        form.assertShows("otlp_grpc:");
+        form.assertShows("Waiting for the first request");
+
+        gateway().route("last");
+        api().await("/clusters/last", _ -> gateway().send("/status/500", token) == 500);
+        assertThat(gateway().send("/", "")).isEqualTo(401);
+        form.assertShows("Senders reach the cluster, but fail.");
+        assertThat(gateway().send("/", token)).isEqualTo(200);
+        form.assertShows("Receiving. The Directors got 1 request.");
     }
 
     private FormPage selfManagedAtSecondStep(String name) {

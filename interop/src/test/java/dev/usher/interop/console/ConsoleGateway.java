@@ -38,6 +38,8 @@ final class ConsoleGateway implements AutoCloseable {
     private final int controlPort = FreePorts.reserveConsecutive(1);
     private final int agentPort = FreePorts.reserveConsecutive(1);
     private final ConsoleApi api = new ConsoleApi("http://127.0.0.1:" + adminPort, apiToken.reveal());
+    private final String name;
+    private final String store;
     private final String moreListeners;
     private String target = NO_TARGET;
     private String declarations = "";
@@ -51,6 +53,13 @@ final class ConsoleGateway implements AutoCloseable {
 
     /// @param moreListeners items of a YAML list in brackets, with commas between them
     ConsoleGateway(String moreListeners) throws IOException {
+        this("edge-1", "", moreListeners);
+    }
+
+    /// @param sharedStore the keys of `store`; empty for SQLite
+    ConsoleGateway(String name, String sharedStore, String moreListeners) throws IOException {
+        this.name = name;
+        this.store = sharedStore.isEmpty() ? "url: \"sqlite:" + database() + '"' : sharedStore;
         this.moreListeners = moreListeners;
         var authority = new TestMeshAuthority();
         var server = authority.server(Instant.EPOCH, Instant.parse("2090-01-01T00:00:00Z"), "localhost");
@@ -87,6 +96,15 @@ final class ConsoleGateway implements AutoCloseable {
         reconfigure("target: {cluster: \"%s\", service: %s}".formatted(cluster, service), declarations);
     }
 
+    /// Gives the listener these `routes`, in YAML's flow style.
+    void routes(String routes) {
+        reconfigure("routes: [" + routes + "]", declarations);
+    }
+
+    String agentUrl() {
+        return "http://127.0.0.1:" + agentPort;
+    }
+
     /// Like [#route], but `OPTIONS` needs no token.
     ///
     /// @return the URL of the listener
@@ -95,7 +113,7 @@ final class ConsoleGateway implements AutoCloseable {
         reconfigure(
                 "routes: [{match: {method: [OPTIONS]}, token: not_required, %s}, {%s}]".formatted(to, to),
                 declarations);
-        return "http://127.0.0.1:" + agentPort;
+        return agentUrl();
     }
 
     /// Puts `yaml`, such as a `clusters` section, at the end of the configuration file.
@@ -107,7 +125,7 @@ final class ConsoleGateway implements AutoCloseable {
     ///
     /// @param token empty for none
     int send(String path, String token) {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + agentPort + path));
+        var request = HttpRequest.newBuilder(URI.create(agentUrl() + path));
         return ConsoleApi.send(token.isEmpty() ? request : request.header("Authorization", "Bearer " + token))
                 .statusCode();
     }
@@ -183,8 +201,8 @@ final class ConsoleGateway implements AutoCloseable {
                 .toList();
         folder.write("gateway.yaml", """
                 version: 1
-                gateway: {name: edge-1}
-                store: {url: "sqlite:%s"}
+                gateway: {name: %s}
+                store: {%s}
                 admin:
                   address: 127.0.0.1:%d
                   api_tokens: [{name: script, email: script@example.com, digest: "%s", permissions: %s}]
@@ -193,7 +211,8 @@ final class ConsoleGateway implements AutoCloseable {
                 log: {access: {file: access.log}}
                 listeners: [{name: agents, address: "127.0.0.1:%d", %s}, %s]
                 %s""".formatted(
-                        database(),
+                        name,
+                        store,
                         adminPort,
                         apiToken.digest(),
                         ConsoleUser.ADMIN.permissions(),

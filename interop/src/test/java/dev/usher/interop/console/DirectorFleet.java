@@ -9,6 +9,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Runs enrolled Directors of version 1.0.0 for a gateway. Their sidecars share a few JVMs, which stay for later
 /// tests: the n-th Director of each call runs in the n-th. So a cluster with TLS needs the Directors of one call
@@ -18,13 +20,13 @@ final class DirectorFleet implements AutoCloseable {
     private final ScratchFolder folder = new ScratchFolder();
     private final List<ChildJvm> processes = new ArrayList<>();
     private final List<FleetDirector> running = new ArrayList<>();
-    private final ConsoleGateway gateway;
+    private final String gateways;
     private final ConsoleApi api;
     private int started;
 
-    DirectorFleet(ConsoleGateway gateway) throws IOException {
-        this.gateway = gateway;
-        this.api = gateway.api();
+    DirectorFleet(ConsoleGateway... gateways) throws IOException {
+        this.gateways = Stream.of(gateways).map(ConsoleGateway::sidecarEntry).collect(Collectors.joining(", "));
+        this.api = gateways[0].api();
     }
 
     /// Creates a managed cluster with TLS of the Directors `NAME-1` to `NAME-3`, and waits until all are healthy
@@ -97,9 +99,11 @@ final class DirectorFleet implements AutoCloseable {
                 gateways: [%3$s]
                 enrolment_key: %4$s
                 version_of_director: {command: [cat, "%5$s"]}
-                update: {driver: command, command: [sh, -c, 'test $0 != 1.0.99 && echo $0 > "$1"', "{version}", "%5$s"]}
+                update:
+                  driver: command
+                  command: [sh, -c, 'test $0 != 1.0.99 && echo $0 > "$1" || ! echo no such package', "{version}", "%5$s"]
                 """.formatted(
-                name, folder.resolve(id), gateway.sidecarEntry(), key, folder.write(id + ".version", "1.0.0\n")));
+                        name, folder.resolve(id), gateways, key, folder.write(id + ".version", "1.0.0\n")));
         var director = new FleetDirector(name, port, api, process, file);
         running.add(director);
         director.startSidecar();

@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A Director of a [DirectorFleet]: an HTTP server in this JVM, and a real sidecar. The server answers 200, and
@@ -21,6 +25,7 @@ final class FleetDirector {
     private final ConsoleApi api;
     private final ChildJvm sidecarProcess;
     private final Path sidecarFile;
+    private final Queue<String> received = new LinkedBlockingQueue<>(100_000);
     private @Nullable HttpServer server;
 
     FleetDirector(String name, int port, ConsoleApi api, ChildJvm sidecarProcess, Path sidecarFile) {
@@ -35,12 +40,20 @@ final class FleetDirector {
         return name;
     }
 
+    /// The path and the body of each request.
+    Stream<String> received() {
+        return received.stream();
+    }
+
     void startServer() {
         try {
             server = HttpServer.create(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0, "/", exchange -> {
                         try (exchange) {
                             var path = exchange.getRequestURI().getPath();
+                            var _ = received.offer(path + " "
+                                    + new String(
+                                            exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1));
                             int status = path.startsWith(STATUS_PATH)
                                     ? Integer.parseInt(path.substring(STATUS_PATH.length()))
                                     : 200;
