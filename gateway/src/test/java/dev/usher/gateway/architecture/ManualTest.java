@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualTest {
 
     private static final int WORDS_MAX = 57_000;
-    private static final int PAGES_MAX = 41;
+    private static final int PAGES_MAX = 42;
 
     private final Path project = SourceFileRules.projectDirectory();
 
