@@ -123,7 +123,7 @@ class LimitedDirectorSim {
         send(run, fleet, 60);
         run.pass(10);
 
-        assertThat(run.longestDelayMillis(device -> device != 77)).isLessThan(30_000);
+        assertThat(run.longestDelayMillis(device -> device != 77)).isLessThan(22_000);
     }
 
     /// The line comes while the first checks still meet the limit. A kill would repeat what is delivered and spooled.
