@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the keys of the snapshot's issuers, and checks each new JWT once. *Thread-safe:* all work happens on the one
@@ -132,14 +133,32 @@ public final class JwtChecker implements JwtVerifier {
                 clusters.stream().filter(each -> !each.issuers().isEmpty()).toList();
         return trusting.isEmpty()
                 ? List.of()
-                : UnverifiedJwt.parse(
-                        jwt,
-                        parsed -> trusting.stream()
-                                .filter(each -> each.issuers().stream().anyMatch(parsed::fits))
-                                .map(Cluster::name)
-                                .sorted()
-                                .toList(),
-                        _ -> List.of());
+                : UnverifiedJwt.parse(jwt, parsed -> clustersFor(trusting, parsed), _ -> List.of());
+    }
+
+    /// Issuers can differ in nothing but their keys, as Kubernetes clusters do. Once one has the key that the JWT
+    /// names,
+    /// a check at the others would only fetch their keys again, and count as the sender's failure.
+    private List<ClusterName> clustersFor(List<Cluster> clusters, UnverifiedJwt jwt) {
+        boolean keyIsKnown = clusters.stream()
+                .flatMap(each -> keySets(each, jwt))
+                .flatMap(List::stream)
+                .anyMatch(jwt::names);
+        return clusters.stream()
+                .filter(each -> keySets(each, jwt)
+                        .anyMatch(keys ->
+                                !keyIsKnown || keys.isEmpty() || keys.stream().anyMatch(jwt::mayBeOf)))
+                .map(Cluster::name)
+                .sorted()
+                .toList();
+    }
+
+    /// The keys of each issuer that `jwt` fits; none while they have not been read.
+    private Stream<List<SigningKey>> keySets(Cluster cluster, UnverifiedJwt jwt) {
+        return cluster.issuers().stream().filter(jwt::fits).map(issuer -> {
+            var source = sources.get(issuer.keySource());
+            return source == null ? List.of() : source.keys();
+        });
     }
 
     /// Those of the enabled clusters.

@@ -24,7 +24,8 @@ public interface JwtVerifier {
     /// Whether it names an issuer and an audience of the cluster. Its signature is not checked.
     boolean isMeantFor(Cluster cluster, String jwt);
 
-    /// Those of `clusters` whose issuer, audience and subject it names. Its signature is not checked.
+    /// Those of `clusters` whose issuer, audience and subject it names, and that may have its key. Its signature is
+    /// not checked.
     List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt);
 
     /// @param then called once, on any thread

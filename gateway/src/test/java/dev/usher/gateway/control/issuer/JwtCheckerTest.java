@@ -357,6 +357,25 @@ class JwtCheckerTest {
     }
 
     @Test
+    void aJwtIsNotCheckedAtAClusterWhoseIssuerOfTheSameNameHasOtherKeys() {
+        var cluster = """
+                {name: %1$s, directors: ['127.0.0.1:1'], access: {tokens: {issuers: [{name: prod, audience: usher,
+                 issuer: 'https://a.test', subjects: ['sa:*'], keys_url: 'https://%1$s.test/keys'}]}}}""";
+        issuer = source -> source.toString().contains("unread")
+                ? new CompletableFuture<>()
+                : keys(source.toString().contains("east") ? FIRST : NEXT);
+        publishClusters(Stream.of("east", "main", "unread")
+                .map(cluster::formatted)
+                .toList()
+                .toString());
+        var clusters = snapshots.current().clusters().values();
+
+        assertThat(checker.clustersFor(clusters, NEXT.sign(claims()))).hasToString("[main, unread]");
+        assertThat(checker.clustersFor(clusters, JwtSigner.of("new", "EdDSA").sign(claims())))
+                .hasToString("[east, main, unread]");
+    }
+
+    @Test
     void theCacheForgetsTheOldestWhenItIsFull() {
         publish(PROD);
         var tokens = IntStream.range(0, 40)
@@ -379,9 +398,13 @@ class JwtCheckerTest {
     }
 
     private void publish(String issuers) {
+        publishClusters("[{name: main, directors: ['127.0.0.1:1'], access: {tokens: {issuers: [" + issuers + "]}}}]");
+    }
+
+    private void publishClusters(String clusters) {
         var next = TestGatewayOptions.with()
                 .listener("target: {cluster: main}")
-                .clusters("[{name: main, directors: ['127.0.0.1:1'], access: {tokens: {issuers: [" + issuers + "]}}}]")
+                .clusters(clusters)
                 .snapshot(TestGateway.LISTENER);
         snapshots.publish(before -> new ConfigurationSnapshot(before.version() + 1, next.listeners(), next.clusters()));
         time.advance(Duration.ZERO);
