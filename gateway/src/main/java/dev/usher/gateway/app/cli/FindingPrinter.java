@@ -128,21 +128,25 @@ record FindingPrinter(boolean severalGateways, boolean whole) {
         return finding.getString("text") + (located ? " [" + gateways.getFirst() + others + "]" : "");
     }
 
-    private static String aboutSender(JsonObject finding) {
+    private String aboutSender(JsonObject finding) {
         if (!(finding.getValue("sender") instanceof String sender)) {
             return "";
         }
         if (finding.getString("state").equals("slowed")) {
             return " One is " + sender + ".";
         }
+        // Taps and explanations know only their own gateway.
+        var see = severalGateways
+                ? " See at gateway " + finding.getJsonArray("gateways").getValue(0)
+                : " See";
         if (finding.getValue("code") instanceof String code && OF_FRAMING.contains(code)) {
-            return " See: usher tap --source " + sender;
+            return see + ": usher tap --source " + sender;
         }
         if (Trouble.GIVEN_UP.equals(finding.getString("code"))) {
             return " See: usher get incidents";
         }
         if (finding.getValue("director") == null) {
-            return " See: usher explain --refused --source " + sender;
+            return see + ": usher explain --refused --source " + sender;
         }
         boolean ofDevice = finding.getString("unit").equals("messages")
                 || finding.getString("state").equals("holding");

@@ -225,7 +225,8 @@ record BacklogFindings(ListenerFigures listener, List<ClusterFigures> down, Advi
         return new Finding.Words(
                 "Directors of " + listener.name() + " have not caught up",
                 effect,
-                nextStep.orElse("If that lasts, check whether they hang or are overloaded."));
+                nextStep.orElse("If that lasts, check whether they hang or are overloaded, and that each sender"
+                        + " still has a route to a cluster with the service."));
     }
 
     private Optional<ListenerFigures.Obstacle> obstacle() {

@@ -212,9 +212,9 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
             case ACL_DENIED ->
                 new TroubleWords(
                         Nature.FINAL,
-                        "senders to %s {are|were} not on the allow-list",
-                        "Add their addresses to access.restriction.sources of the cluster, unless they are on its"
-                                + " deny list.");
+                        "senders to %s {are|were} not on the allow-list, or on the deny list",
+                        "Add their addresses to access.restriction.sources of the cluster, or remove them from"
+                                + " access.deny.");
             case TOKEN_MISSING ->
                 new TroubleWords(
                         Nature.FINAL, "senders to %s {have|had} no token", "Give them a token.", Remedy.WAIVE_TOKENS);

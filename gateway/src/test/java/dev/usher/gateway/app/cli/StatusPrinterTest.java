@@ -92,6 +92,16 @@ class StatusPrinterTest {
     }
 
     @Test
+    void aRefusalIsExplainedAtTheGatewayThatMadeIt() {
+        var finding = new JsonObject("""
+                {"state": "refusing", "severity": "warning", "cause": "", "text": "", "next_step": "",
+                 "gateways": ["west"], "sender": "10.0.0.1"}""");
+
+        assertThat(new FindingPrinter(true, true).lines(List.of(finding), 20))
+                .endsWith("  See at gateway west: usher explain --refused --source 10.0.0.1");
+    }
+
+    @Test
     void anOutageIsOneFindingWithItsEffectsBelowIt() {
         var overview = new FixedOverview();
         overview.clusters = List.of(SampleFigures.DOWN);

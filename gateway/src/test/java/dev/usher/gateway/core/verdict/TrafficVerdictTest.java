@@ -276,7 +276,8 @@ class TrafficVerdictTest {
         figures.fails(DENIED, true, 100, 2).delivers(100, 3);
 
         assertThat(first(UP).text())
-                .isEqualTo("senders to syslog were not on the allow-list: refused 80 messages in the last minute");
+                .isEqualTo("senders to syslog were not on the allow-list, or on the deny list:"
+                        + " refused 80 messages in the last minute");
     }
 
     @Test
