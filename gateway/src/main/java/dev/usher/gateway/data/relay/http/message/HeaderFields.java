@@ -22,16 +22,16 @@ public abstract sealed class HeaderFields permits HttpHead {
     /// The message; a zero byte follows it, at which every scan ends, and then a generated request id.
     public byte[] bytes;
     public int fieldCount;
-    public final int[] lineStart;
-    public final int[] nameEnd;
-    public final int[] valueStart;
-    public final int[] valueEnd;
-    public final int[] lineEnd;
-    public final KnownHeader[] field;
+    public int[] lineStart;
+    public int[] nameEnd;
+    public int[] valueStart;
+    public int[] valueEnd;
+    public int[] lineEnd;
+    public KnownHeader[] field;
     public final EnumSet<KnownHeader> knownFields = EnumSet.noneOf(KnownHeader.class);
 
     /// Fields that are not forwarded, whatever their name, as they have a credential or are replaced.
-    public final boolean[] withheld;
+    public boolean[] withheld;
 
     /// Number of options in Connection fields, without `close` and `keep-alive`.
     int connectionOptions;
@@ -49,6 +49,23 @@ public abstract sealed class HeaderFields permits HttpHead {
         withheld = new boolean[fields];
         optionStart = new int[options];
         optionEnd = new int[options];
+    }
+
+    /// Makes room for `count` fields, and for the start of the line after them.
+    void ensureFields(int count) {
+        if (lineStart.length <= count) {
+            growFields(2 * count);
+        }
+    }
+
+    private void growFields(int size) {
+        lineStart = Arrays.copyOf(lineStart, size);
+        nameEnd = Arrays.copyOf(nameEnd, size);
+        valueStart = Arrays.copyOf(valueStart, size);
+        valueEnd = Arrays.copyOf(valueEnd, size);
+        lineEnd = Arrays.copyOf(lineEnd, size);
+        field = Arrays.copyOf(field, size);
+        withheld = Arrays.copyOf(withheld, size);
     }
 
     /// Whether field `i` has that name (lower case).
@@ -171,6 +188,7 @@ public abstract sealed class HeaderFields permits HttpHead {
 
     void copyFields(HeaderFields other) {
         fieldCount = other.fieldCount;
+        ensureFields(fieldCount);
         // One more, as the first line's end is stored even when there are no fields.
         int fields = Math.min(fieldCount + 1, FIELDS_MAX);
         System.arraycopy(other.lineStart, 0, lineStart, 0, fields);

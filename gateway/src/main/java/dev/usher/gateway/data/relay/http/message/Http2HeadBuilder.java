@@ -185,6 +185,7 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
             tooLarge = true;
             return;
         }
+        target.ensureFields(i + 1);
         if (hasOwnKey && name.contentEquals("sec-websocket-key")) {
             return;
         }

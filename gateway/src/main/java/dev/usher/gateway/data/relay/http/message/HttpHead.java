@@ -18,6 +18,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     public static final long NO_LENGTH = -1;
 
     private static final int FIRST_BYTES = 2048;
+    private static final int FIRST_FIELDS = 16;
     private static final int REUSED_BYTES_MAX = 8 * FIRST_BYTES;
     private static final String EVENT_STREAM = "text/event-stream";
     private static final int REQUEST_ID_MAX = 128;
@@ -124,7 +125,7 @@ public final class HttpHead extends HeaderFields implements RoutableRequest {
     private final boolean hasAllPlaces;
 
     public HttpHead(boolean isRequest) {
-        this(isRequest, true, FIRST_BYTES, FIELDS_MAX, CONNECTION_OPTIONS_MAX);
+        this(isRequest, true, FIRST_BYTES, FIRST_FIELDS, CONNECTION_OPTIONS_MAX);
     }
 
     private HttpHead(boolean isRequest, boolean hasAllPlaces, int size, int fields, int options) {

@@ -204,6 +204,7 @@ public final class HttpHeadParser {
             if (head.fieldCount == HttpHead.FIELDS_MAX) {
                 return TOO_LARGE;
             }
+            head.ensureFields(head.fieldCount + 1);
             position = parseField(head, position);
             if (position <= 0) {
                 return position;
