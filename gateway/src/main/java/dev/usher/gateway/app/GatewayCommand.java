@@ -12,6 +12,7 @@ import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
 import dev.usher.gateway.app.process.SighupHandler;
 import dev.usher.gateway.app.process.StartupSockets;
+import dev.usher.gateway.app.process.SuccessorPriority;
 import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.SourceFileWatcher;
@@ -188,6 +189,7 @@ final class GatewayCommand extends BaseCommand {
             configuration = loadAtRest(file).value();
             prepareProcess(file, configuration);
         }
+        SuccessorPriority.restore();
         var systemd = SystemdNotifier.fromEnvironment();
         var startupSockets = StartupSockets.obtain(configuration, takeover, systemd);
         try (var stop = new StopAtExit()) {

@@ -68,7 +68,7 @@ public final class IdlePriority implements AutoCloseable {
                 .toList();
     }
 
-    private static void run(String script, String first, List<String> others) throws IOException {
+    static void run(String script, String first, List<String> others) throws IOException {
         var builder = new ProcessBuilder("sh", "-c", script, first)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);

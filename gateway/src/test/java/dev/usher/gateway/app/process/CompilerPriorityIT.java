@@ -40,6 +40,16 @@ class CompilerPriorityIT {
             CompilerPriority.lower();
             awaitNice(lowered, usual);
 
+            // As the launcher does for a successor.
+            System.setProperty("usher.nice", Integer.toString(usual));
+            IdlePriority.run(
+                    "renice 19 -p \"$@\"",
+                    "sh",
+                    ProcessThread.all().stream().map(ProcessThread::id).toList());
+            awaitNice(19, 19);
+            SuccessorPriority.restore();
+            awaitNice(lowered, usual);
+
             try (var idle = IdlePriority.begin()) {
                 assertThat(idle.isLowered()).isTrue();
             }
