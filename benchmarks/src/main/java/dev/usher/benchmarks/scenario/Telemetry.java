@@ -27,6 +27,7 @@ public final class Telemetry {
             new Section("start", "A start without a predecessor", StartSections::start),
             new Section("crash", "Datagrams during a cold start", ColdStartSection::datagrams),
             new Section("cold", "Requests during a cold start", ColdStartSection::requests),
+            new Section("clusters", "A token chooses among many clusters", ManyClusters::run),
             new Section("successor", "A start beside a busy gateway", SuccessorSection::run),
             new Section("idle", "Memory of idle processes", IdleProcessSection::run),
             new Section(

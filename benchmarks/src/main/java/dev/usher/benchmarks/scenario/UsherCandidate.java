@@ -109,12 +109,12 @@ final class UsherCandidate {
                 """.formatted(name, port, tls);
     }
 
-    private static String tls(SharedInputs inputs) {
+    static String tls(SharedInputs inputs) {
         return "    tls: {min_version: \"1.3\", certificates: [{cert_file: %s, key_file: %s}]}\n"
                 .formatted(inputs.certificate(), inputs.privateKey());
     }
 
-    private static String digest(String token) {
+    static String digest(String token) {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.US_ASCII));
             return "sha256:" + HexFormat.of().formatHex(digest);

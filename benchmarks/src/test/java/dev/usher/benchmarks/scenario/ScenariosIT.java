@@ -36,6 +36,7 @@ class ScenariosIT {
         assertThat(Files.readString(out.resolve("curve.svg"))).contains(">full speed<");
         assertThat(Files.readString(out.resolve("crash.md"))).contains("| SQLite |");
         assertThat(Files.readString(out.resolve("cold.md"))).contains("| Requests above 250 ms |");
+        assertThat(Files.readString(out.resolve("clusters.md"))).contains("| µs with cluster_of |");
         assertThat(Files.readString(out.resolve("idle.md"))).contains("| Sidecar, resident |");
         assertThat(Files.readString(out.resolve("million.md"))).contains("| Failed requests | 0 |");
         assertThat(Files.readString(out.resolve("start.md"))).contains("| SQLite |");
