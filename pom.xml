@@ -70,6 +70,9 @@
     <tests.excluded>full | soak</tests.excluded>
     <tests.included />
     <tests.jvm />
+    <!-- TestRunLog sends the tests' output to a file, and prints the progress in place of Maven's lines for each class. -->
+    <tests.quiet>true</tests.quiet>
+    <tests.summaries>false</tests.summaries>
     <!-- The optimising compiler (C2) would take half of the CPU time of the tests' JVMs. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.compiler>
     <!-- The tests make much garbage; these flags save collections and page faults. -->
@@ -401,6 +404,11 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@${maven.multiModuleProjectDirectory}/gateway/bin/jvm.options ${tests.leaks} ${tests.compiler} ${tests.heap} ${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <printSummary>${tests.summaries}</printSummary>
+            <systemPropertyVariables>
+              <tests.quiet>${tests.quiet}</tests.quiet>
+              <tests.log>${project.build.directory}/surefire-reports/tests.log</tests.log>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 ${tests.parallel}
@@ -425,6 +433,11 @@
               <USHER_WARM_UP>false</USHER_WARM_UP>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
+            <printSummary>${tests.summaries}</printSummary>
+            <systemPropertyVariables>
+              <tests.quiet>${tests.quiet}</tests.quiet>
+              <tests.log>${project.build.directory}/failsafe-reports/tests.log</tests.log>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 ${tests.parallel}
@@ -590,6 +603,9 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded />
+        <!-- These tests print reports. -->
+        <tests.quiet>false</tests.quiet>
+        <tests.summaries>true</tests.summaries>
         <tests.integration.parallelism>2</tests.integration.parallelism>
       </properties>
     </profile>
