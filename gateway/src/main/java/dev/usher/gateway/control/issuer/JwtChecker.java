@@ -128,22 +128,23 @@ public final class JwtChecker implements JwtVerifier {
     }
 
     @Override
-    public List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt) {
+    public List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt, boolean byKey) {
         var trusting =
                 clusters.stream().filter(each -> !each.issuers().isEmpty()).toList();
         return trusting.isEmpty()
                 ? List.of()
-                : UnverifiedJwt.parse(jwt, parsed -> clustersFor(trusting, parsed), _ -> List.of());
+                : UnverifiedJwt.parse(jwt, parsed -> clustersFor(trusting, parsed, byKey), _ -> List.of());
     }
 
     /// Issuers can differ in nothing but their keys, as Kubernetes clusters do. Once one has the key that the JWT
     /// names,
     /// a check at the others would only fetch their keys again, and count as the sender's failure.
-    private List<ClusterName> clustersFor(List<Cluster> clusters, UnverifiedJwt jwt) {
-        boolean keyIsKnown = clusters.stream()
-                .flatMap(each -> keySets(each, jwt))
-                .flatMap(List::stream)
-                .anyMatch(jwt::names);
+    private List<ClusterName> clustersFor(List<Cluster> clusters, UnverifiedJwt jwt, boolean byKey) {
+        boolean keyIsKnown = byKey
+                && clusters.stream()
+                        .flatMap(each -> keySets(each, jwt))
+                        .flatMap(List::stream)
+                        .anyMatch(jwt::names);
         return clusters.stream()
                 .filter(each -> keySets(each, jwt)
                         .anyMatch(keys ->

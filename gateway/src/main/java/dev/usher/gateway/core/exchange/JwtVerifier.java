@@ -24,9 +24,10 @@ public interface JwtVerifier {
     /// Whether it names an issuer and an audience of the cluster. Its signature is not checked.
     boolean isMeantFor(Cluster cluster, String jwt);
 
-    /// Those of `clusters` whose issuer, audience and subject it names, and that may have its key. Its signature is
-    /// not checked.
-    List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt);
+    /// Those of `clusters` whose issuer, audience and subject it names. Its signature is not checked.
+    ///
+    /// @param byKey whether to leave out those that lack a key which another has
+    List<ClusterName> clustersFor(Collection<Cluster> clusters, String jwt, boolean byKey);
 
     /// @param then called once, on any thread
     void verify(Question question, String jwt, Consumer<JwtVerdict> then);

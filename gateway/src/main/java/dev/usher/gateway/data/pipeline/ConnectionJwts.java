@@ -88,7 +88,17 @@ final class ConnectionJwts {
             PresentedToken.Value sent, ListenerPolicy policy, IpAddress source, long nowMillis) {
         unchecked = null;
         var snapshot = state.clusters.appliedSnapshot();
-        var addressed = addressedBy(sent, snapshot);
+        var likely = addressedBy(sent, snapshot, true);
+        var owner = ownerAmong(likely, sent, policy, source, nowMillis);
+        // A new key, which is not fetched yet, may have the id of another issuer's key.
+        return TokenOwner.isNone(owner) && !likely.clusters.isEmpty()
+                ? ownerAmong(addressedBy(sent, snapshot, false), sent, policy, source, nowMillis)
+                : owner;
+    }
+
+    private StageResult<TokenOwner> ownerAmong(
+            Addressed addressed, PresentedToken.Value sent, ListenerPolicy policy, IpAddress source, long nowMillis) {
+        var snapshot = state.clusters.appliedSnapshot();
         var owners = new ArrayList<TokenOwner>(1);
         var refusal = NO_ISSUER;
         for (var name : addressed.clusters) {
@@ -120,8 +130,8 @@ final class ConnectionJwts {
         return RpcStatus.mayRetry(jwt.cause()) || jwt.cause() == RejectionCause.JWT_KEY_UNKNOWN;
     }
 
-    private Addressed addressedBy(PresentedToken.Value sent, ConfigurationSnapshot snapshot) {
-        if (lastAddressed != null && lastAddressed.version == snapshot.version() && isLast(sent)) {
+    private Addressed addressedBy(PresentedToken.Value sent, ConfigurationSnapshot snapshot, boolean byKey) {
+        if (byKey && lastAddressed != null && lastAddressed.version == snapshot.version() && isLast(sent)) {
             return lastAddressed;
         }
         if (sent.length() > JwtVerifier.BYTES_MAX) {
@@ -130,7 +140,7 @@ final class ConnectionJwts {
         var text = new String(sent.bytes(), sent.start(), sent.length(), StandardCharsets.ISO_8859_1);
         return new Addressed(
                 snapshot.version(),
-                state.condition.jwtVerifier().clustersFor(snapshot.clusters().values(), text));
+                state.condition.jwtVerifier().clustersFor(snapshot.clusters().values(), text, byKey));
     }
 
     /// Whether `result`, the last one, refuses a JWT only because nobody has checked it yet.

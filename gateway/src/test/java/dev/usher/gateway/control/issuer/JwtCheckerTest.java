@@ -370,8 +370,9 @@ class JwtCheckerTest {
                 .toString());
         var clusters = snapshots.current().clusters().values();
 
-        assertThat(checker.clustersFor(clusters, NEXT.sign(claims()))).hasToString("[main, unread]");
-        assertThat(checker.clustersFor(clusters, JwtSigner.of("new", "EdDSA").sign(claims())))
+        assertThat(checker.clustersFor(clusters, NEXT.sign(claims()), true)).hasToString("[main, unread]");
+        assertThat(checker.clustersFor(clusters, NEXT.sign(claims()), false)).hasToString("[east, main, unread]");
+        assertThat(checker.clustersFor(clusters, JwtSigner.of("new", "EdDSA").sign(claims()), true))
                 .hasToString("[east, main, unread]");
     }
 
