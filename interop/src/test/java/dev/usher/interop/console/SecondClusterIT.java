@@ -76,8 +76,9 @@ class SecondClusterIT extends BrowserTestCase {
 
     private ConsoleGateway startGateway(String name, String moreListeners) throws IOException {
         var key = Files.writeString(folder.resolve("store.key"), "0123456789abcdef".repeat(4));
-        var store = "url: 'postgresql://usher:change-me@127.0.0.1:%d/postgres', secret_key: '${file:%s}'";
-        var gateway = new ConsoleGateway(name, store.formatted(databasePort, key), moreListeners);
+        var store = "url: 'postgresql://usher:change-me@127.0.0.1:%d/postgres', secret_key: '${file:%s}'"
+                .formatted(databasePort, key);
+        var gateway = new ConsoleGateway(name, store, moreListeners);
         gateway.routes("{target: {cluster_of: token, service: http}}");
         return gateway;
     }
