@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class AdminApiAuthenticationSetup implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(AdminApiAuthenticationSetup.class.getName());
-    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final FirstUserSetup.@Nullable PasswordHashStore firstUser;
     private final BiConsumer<String, String> onFirstUserCreated;
