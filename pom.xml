@@ -371,6 +371,8 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- javac sets a first heap of 8 MiB, which would shrink the young generation. -->
+              <arg>-J-Xms900m</arg>
               <arg>-J-Xmn512m</arg>
               <arg>-J-XX:+UseCompactObjectHeaders</arg>
               <!-- Huge pages save page faults. Only Linux knows the flag. -->
@@ -590,6 +592,8 @@
       </modules>
       <properties>
         <tests.excluded>soak</tests.excluded>
+        <!-- Some classes take minutes, so each is named. -->
+        <tests.summaries>true</tests.summaries>
         <!-- These tests start more processes. -->
         <tests.integration.parallelism>3</tests.integration.parallelism>
       </properties>

@@ -18,12 +18,12 @@ class TidyTest {
     private static final Path MAIN_FILE = Path.of("gateway/src/main/java/x/Route.java");
     private static final Path TEST_FILE = Path.of("gateway/src/test/java/x/RouteTest.java");
 
-    private final List<Path> sources = SourceFileRules.sources(SourceFileRules.projectDirectory());
+    private static final List<Path> SOURCES = SourceFileRules.sources(SourceFileRules.projectDirectory());
 
     @Test
     void everySourceFileFollowsTheRules() throws IOException {
         var violations = new ArrayList<String>();
-        for (var file : sources) {
+        for (var file : SOURCES) {
             violations.addAll(SourceFileRules.violations(file, Files.readAllLines(file)));
         }
 
@@ -33,7 +33,7 @@ class TidyTest {
     @Test
     void noTestChoosesAPortAndBindsItLater() throws IOException {
         var violations = new ArrayList<String>();
-        for (var file : sources) {
+        for (var file : SOURCES) {
             violations.addAll(PortRules.violations(file, Files.readString(file)));
         }
 
@@ -42,7 +42,7 @@ class TidyTest {
 
     @Test
     void everyClassNameIsUnique() {
-        assertThat(SourceFileRules.duplicateClassNames(sources)).isEmpty();
+        assertThat(SourceFileRules.duplicateClassNames(SOURCES)).isEmpty();
     }
 
     @Test
@@ -55,14 +55,14 @@ class TidyTest {
 
     @Test
     void everyPackageHasAPackageInfo() {
-        assertThat(SourceFileRules.packagesWithoutInfo(sources)).isEmpty();
+        assertThat(SourceFileRules.packagesWithoutInfo(SOURCES)).isEmpty();
     }
 
     @Test
     void allModulesAreChecked() {
-        assertThat(sources).hasSizeGreaterThan(100);
-        assertThat(sources).anyMatch(file -> file.endsWith("foundation/time/Ticker.java"));
-        assertThat(sources).anyMatch(file -> file.endsWith("gateway/architecture/TidyTest.java"));
+        assertThat(SOURCES).hasSizeGreaterThan(100);
+        assertThat(SOURCES).anyMatch(file -> file.endsWith("foundation/time/Ticker.java"));
+        assertThat(SOURCES).anyMatch(file -> file.endsWith("gateway/architecture/TidyTest.java"));
     }
 
     @Test

@@ -23,6 +23,7 @@ public final class TestRunLog implements BeforeEachCallback, AfterAllCallback, T
 
     private final AtomicInteger classes = new AtomicInteger();
     private final AtomicInteger passed = new AtomicInteger();
+    private final AtomicInteger failed = new AtomicInteger();
 
     static {
         if (ENABLED) {
@@ -50,6 +51,7 @@ public final class TestRunLog implements BeforeEachCallback, AfterAllCallback, T
 
     @Override
     public void testFailed(ExtensionContext context, Throwable cause) {
+        failed.incrementAndGet();
         if (ENABLED) {
             System.out.println("FAILED " + nameOf(context));
             CONSOLE.println("FAILED " + nameOf(context) + "; its log is in " + FILE);
@@ -60,10 +62,19 @@ public final class TestRunLog implements BeforeEachCallback, AfterAllCallback, T
     @Override
     public void afterAll(ExtensionContext context) {
         context.getExecutionException().ifPresent(cause -> testFailed(context, cause));
+        context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .getOrComputeIfAbsent(TestRunLog.class, _ -> (AutoCloseable) this::printResult);
         int count = classes.incrementAndGet();
         if (ENABLED && count % CLASSES_PER_LINE == 0) {
             CONSOLE.println(
                     count + " classes have run, and " + passed + " tests have passed; last: " + nameOf(context));
+        }
+    }
+
+    private void printResult() {
+        if (ENABLED) {
+            CONSOLE.println(passed + " tests have passed, and " + failed + " have failed; the log is in " + FILE);
         }
     }
 
