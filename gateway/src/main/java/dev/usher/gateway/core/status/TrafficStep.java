@@ -6,7 +6,7 @@ package dev.usher.gateway.core.status;
 /// @param failures requests and carriers that ended with an error of gateway or Director, whenever they began
 /// @param latencyP50Micros how long a Director took from a complete request to the start of its response; 0 if
 /// there was no response
-/// @param connections to Directors, at the end of the step
+/// @param connections of HTTP listeners to Directors, at the end of the step
 /// @param inFlight exchanges at the end of the step
 /// @param messages syslog messages and datagrams that were written to a Director for the first time
 /// @param carriers connections, sessions and exports that began in order to carry messages. They have no

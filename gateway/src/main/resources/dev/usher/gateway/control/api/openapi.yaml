@@ -3081,7 +3081,7 @@ components:
         failures: {$ref: "#/components/schemas/TrafficValues", description: "Those that ended with an error of gateway or Director, whenever they began; for a Director, each attempt counts"}
         latency_p50_ms: {$ref: "#/components/schemas/TrafficValues", description: "How long a Director took from a complete request to the start of its response, within 7 %; null without responses"}
         latency_p99_ms: {$ref: "#/components/schemas/TrafficValues", description: "The 99th percentile of the same"}
-        connections: {$ref: "#/components/schemas/TrafficValues", description: "Connections to Directors at the end of the step"}
+        connections: {$ref: "#/components/schemas/TrafficValues", description: "Connections of HTTP listeners to Directors, at the step's end"}
         in_flight: {$ref: "#/components/schemas/TrafficValues", description: "Requests and streams at the end of the step"}
         messages: {$ref: "#/components/schemas/TrafficValues", description: "Syslog messages and datagrams that were written to a Director for the first time"}
     Traffic:

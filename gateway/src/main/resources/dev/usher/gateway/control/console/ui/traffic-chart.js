@@ -21,7 +21,7 @@ const METRICS = {
   },
   failures: { label: 'Failures', note: 'in 15 min', values: (series) => series.failures, figure: sum },
   latency: { label: 'Latency', note: 'p99', values: (series) => series.latency_p99_ms, format: duration, lines: true },
-  connections: { label: 'Connections', note: 'to Directors', values: (series) => series.connections },
+  connections: { label: 'Connections', note: 'for HTTP', values: (series) => series.connections },
 };
 
 /** The step under the pointer, or chosen with the arrow keys, and the label of its chart. */
