@@ -39,7 +39,8 @@ record ClusterOfWarnings(ClusterSettings cluster, BiConsumer<String, String> war
                         "directors",
                         "listener " + listener.name() + " cannot serve the senders of cluster "
                                 + cluster.name() + ", whose services are " + cluster.serviceNames()
-                                + " (expected: the service " + route.service() + ", if they use that listener)");
+                                + " (expected: the service " + route.service()
+                                + " among the services of each Director, if the senders use that listener)");
             }
         }
     }

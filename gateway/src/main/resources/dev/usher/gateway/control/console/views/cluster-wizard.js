@@ -60,10 +60,13 @@ export function clusterWizard() {
   form.onChange = () => sessionStorage.setItem(DRAFT_KEY, JSON.stringify(form.values, withoutSecrets));
   if (query().type === 'pool' && !makesPool(form)) Object.assign(form.values, startingValues('pool'));
   let created;
+  let warnings = [];
 
   async function next() {
     const step = currentStep();
-    const errors = (await check(form)).filter((error) => stepOf(error) <= step);
+    const checked = await check(form);
+    warnings = checked.warnings.filter(({ pointer }) => pointer === '/directors');
+    const errors = checked.errors.filter((error) => stepOf(error) <= step);
     if (errors.length) {
       const first = Math.min(...errors.map(stepOf));
       if (first !== step) await goTo(first);
@@ -88,7 +91,7 @@ export function clusterWizard() {
         limit: CANDIDATES_SHOWN,
       }),
     unsaved: () => created?.unsaved(),
-    render: (candidates) => created?.render() ?? wizard(form, candidates, next),
+    render: (candidates) => created?.render() ?? wizard(form, candidates, next, warnings),
   };
 }
 
@@ -131,7 +134,7 @@ const firstToken = (form) =>
   form.get('/access/tokens/enabled') &&
   can('CLUSTER_UPDATE') && { '/name': form.get('/token/name'), '/expires': form.get('/token/expires') };
 
-/** All errors of the form. The API can check a token only for a cluster that exists, so its name is checked here. */
+/** All errors and warnings. The API can check a token only for a cluster that exists, so its name is checked here. */
 async function check(form) {
   const errors = [];
   if (firstToken(form) && !/^[A-Za-z0-9][\w.-]{0,63}$/.test(form.get('/token/name').trim())) {
@@ -140,20 +143,22 @@ async function check(form) {
       detail: "Write 1 to 64 letters, digits, '-', '_' or '.', the first one a letter or digit",
     });
   }
-  await send('POST', '/clusters', { body: requestBody(form), query: { dry_run: true } }).catch((error) => {
+  const body = requestBody(form);
+  const planned = await send('POST', '/clusters', { body, query: { dry_run: true } }).catch((error) => {
     if (!error.errors.length) throw error;
     errors.push(...error.errors);
   });
   const chosen = form.get('/directors').length;
-  if (makesPool(form)) return errors.map((error) => atAddresses(error, chosen));
+  const warnings = planned?.warnings ?? [];
+  if (makesPool(form)) return { errors: errors.map((error) => atAddresses(error, chosen)), warnings };
   const wording = {
     director_count: `Choose ${SIZE.rule} of Directors, ${SIZE_RANGE}. You have chosen ${chosen}.`,
     plaintext_not_accepted: 'These Directors are on other machines. Enable TLS, or accept plain text.',
   };
-  return errors.map((error) => ({ ...error, detail: wording[error.code] ?? error.detail }));
+  return { errors: errors.map((error) => ({ ...error, detail: wording[error.code] ?? error.detail })), warnings };
 }
 
-function wizard(form, candidates, next) {
+function wizard(form, candidates, next, warnings) {
   const step = currentStep();
   const back = () => {
     form.errors = [];
@@ -176,6 +181,7 @@ function wizard(form, candidates, next) {
         (label, index) => html`<li aria-current=${index + 1 === step ? 'step' : nothing}>${index + 1}. ${label}</li>`,
       )}
     </ol>
+    ${step > 1 ? warnings.map(({ detail }) => notice('warn', detail)) : nothing}
     <form novalidate @submit=${onSubmit(form, next)}>
       ${[detailsStep, configurationStep, accessStep][step - 1](form, candidates)}
       <div class="save">

@@ -1,6 +1,6 @@
 // Creates a Director, shows the commands for its machine, and waits for its sidecar.
 import { can, get, send } from '../api.js';
-import { objectUrl } from '../format.js';
+import { listing, objectUrl } from '../format.js';
 import { html, nothing } from '../lit.js';
 import { reload } from '../page.js';
 import { directorBody, directorFields } from '../parts/director-actions.js';
@@ -8,6 +8,13 @@ import { KEY_IS_SHOWN_ONCE, setupCommands } from '../parts/director-setup.js';
 import { button, status } from '../ui/elements.js';
 import { field, Form, onSubmit, otherErrors, submitButton, typeChoice } from '../ui/form.js';
 import { listUrl } from '../ui/list.js';
+
+/** Names the services that the gateways' routes with `cluster_of` expect of any cluster. */
+function neededServices(gateways = []) {
+  const routes = gateways.flatMap(({ listeners }) => listeners ?? []).flatMap((each) => each.written_routes ?? []);
+  const names = [...new Set(routes.filter((route) => route.cluster_of).map((route) => route.service))];
+  return names.length ? html`<p class="hint">To serve all listeners, it needs ${listing(names)}.</p>` : nothing;
+}
 
 export function directorNew() {
   const form = new Form({ '/type': 'managed', '/port': '8081', '/services': 'http=4318' });
@@ -37,14 +44,14 @@ export function directorNew() {
     show(null, 'form input');
   }
 
-  const fields = () => html`
+  const fields = (gateways) => html`
     <p class="muted">
       A Director is a collector: any server that listens. Next you get the commands that start Usher's sidecar beside
       it.
     </p>
     <form class="stack single" novalidate @submit=${onSubmit(form, create)}>
       ${field(form, '/name', 'Name', { autofocus: true })} ${typeChoice(form)} ${directorFields(form)}
-      ${otherErrors(form)}
+      ${neededServices(gateways)} ${otherErrors(form)}
       <div class="row">
         ${submitButton(form, 'Add Director')}<a class="button quiet" href=${listUrl('/directors')}>Cancel</a>
       </div>
@@ -73,15 +80,18 @@ export function directorNew() {
 
   return {
     title: 'Add Director',
-    load: async () => (created && can('DIRECTOR_READ') ? get(`/directors/${created.name}`) : {}),
+    async load() {
+      if (created) return can('DIRECTOR_READ') ? { director: await get(`/directors/${created.name}`) } : {};
+      return can('CLUSTER_READ') ? { gateways: (await get('/gateways', { limit: 1000 })).items } : {};
+    },
     unsaved,
-    render(director) {
+    render({ director = {}, gateways }) {
       connected = director.name === created?.name && director.connection === 'connected';
       return html`
         <div class="head">
           <h1><a href=${listUrl('/directors')}>Directors /</a> Add Director</h1>
         </div>
-        ${created ? steps(created) : fields()}
+        ${created ? steps(created) : fields(gateways)}
       `;
     },
   };

@@ -21,6 +21,9 @@ import dev.usher.gateway.core.config.listener.ServiceTarget;
 import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.model.ServiceName;
+import dev.usher.gateway.core.snapshot.Cluster;
+import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +31,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Shows the status of this gateway, without the parts that the user may not read. *Thread-safe.*
@@ -100,10 +103,7 @@ public record StatusApiHandler(
         for (var check : dependencies.readinessChecks()) {
             checks.put(check.name(), check.condition().getAsBoolean());
         }
-        var served = new TreeSet<>(dependencies.snapshots().current().clusters().keySet());
-        var listeners = dependencies.declarations().get().listenerSettings().stream()
-                .map(each -> each.withRoutesFor(served))
-                .toList();
+        var listeners = dependencies.declarations().get().listenerSettings();
         var conditions = view.conditions();
         var attention = new Attention(
                 user.hasPermission(Permission.CLUSTER_READ) ? needingAttention(conditions.clusters()) : null,
@@ -121,7 +121,9 @@ public record StatusApiHandler(
                 gatewayInfo.configuration().get(),
                 store(user),
                 snapshot.version(),
-                listeners.stream().map(listener -> listener(listener, user)).toList(),
+                listeners.stream()
+                        .map(listener -> listener(listener, snapshot, user))
+                        .toList(),
                 certificates(gatewayInfo.certificates().get()),
                 attention,
                 snapshot.clusters().size(),
@@ -146,8 +148,22 @@ public record StatusApiHandler(
         return conditions.values().stream().filter(Condition::needsAttention).count();
     }
 
-    private static Listener listener(ListenerSettings listener, ApiUser user) {
-        var routes = user.hasPermission(Permission.CLUSTER_READ) ? listener.routes() : List.<RoutingRule>of();
+    private static List<ClusterName> clustersWith(ServiceName service, ConfigurationSnapshot snapshot) {
+        return snapshot.clusters().values().stream()
+                .filter(cluster -> cluster.hasDirectorWith(service))
+                .map(Cluster::name)
+                .sorted()
+                .toList();
+    }
+
+    private static Listener listener(ListenerSettings listener, ConfigurationSnapshot snapshot, ApiUser user) {
+        var routes = user.hasPermission(Permission.CLUSTER_READ)
+                ? listener.routes().stream()
+                        .flatMap(route -> route.clusterOf() == null
+                                ? Stream.of(route)
+                                : route.forClusters(clustersWith(route.service(), snapshot)))
+                        .toList()
+                : List.<RoutingRule>of();
         return new Listener(
                 listener.name(),
                 listener.protocol().name(),
