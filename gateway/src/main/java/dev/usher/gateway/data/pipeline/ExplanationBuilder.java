@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
+import dev.usher.gateway.core.config.listener.ClusterOf;
 import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.GrpcStatus;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns a [DecisionRecord] into the verdicts of the stages and on the Directors.
 ///
-/// @param snapshot the current one; only to name the entry of an allow-list, which a record does not have
+/// @param snapshot the current one; only for what a record does not have, such as the entry of an allow-list
 public record ExplanationBuilder(Kind kind, DecisionRecord record, ConfigurationSnapshot snapshot) {
 
     public Explanation build() {
@@ -77,7 +78,17 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
                     : entry.source() + " is not on the allow-list of "
                             + Objects.toString(entry.cluster(), "the cluster");
         }
-        return ErrorResponse.detail(cause);
+        return cause == RejectionCause.NO_ROUTE ? withoutRoute() : ErrorResponse.detail(cause);
+    }
+
+    private String withoutRoute() {
+        var source = record.entry().source();
+        var listener = snapshot.listener(record.entry().listener());
+        var text = record.isHttp() ? ErrorResponse.detail(RejectionCause.NO_ROUTE) : "No route matches this sender.";
+        boolean unassigned = listener != null
+                && listener.table().written().stream().anyMatch(route -> route.clusterOf() == ClusterOf.DEVICE)
+                && !listener.deviceClusters().containsKey(source);
+        return unassigned ? text + " No Device with the address " + source + " is assigned to a cluster." : text;
     }
 
     /// Those of the exchange's cluster; before it has one, those of all clusters behind the listener.
