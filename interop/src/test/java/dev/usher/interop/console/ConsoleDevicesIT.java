@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.usher.foundation.time.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -103,6 +105,45 @@ class ConsoleDevicesIT extends BrowserTestCase {
             assertThat(form.page().locator("tr:has-text('trial/logs')").last().locator(".number"))
                     .hasText(new String[] {"2", "0", "0", "2", "0", "0"});
             assertThat(form.page().getByText("Messages received").locator("..")).containsText("2");
+            form.page().close();
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aListenerByDeviceTellsWhatItsSendersAndClustersNeed() throws IOException {
+        int port = FreePorts.reserveConsecutive(1);
+        var listener = "{name: by-device, protocol: udp, token: not_required, address: '127.0.0.1:" + port
+                + "', target: {cluster_of: device, service: flows}}";
+        try (var gateway = new ConsoleGateway(listener);
+                var socket = new DatagramSocket()) {
+            gateway.declare(CLUSTER.formatted(FreePorts.reserveConsecutive(1), FreePorts.reserveConsecutive(2)));
+            var form = new FormPage(open(login(gateway, ConsoleUser.ADMIN), "/devices"));
+            form.assertShows("refused ones under");
+            gateway.api().post("/devices", "{\"name\": \"fw\", \"type\": \"fw\", \"address\": \"127.0.0.1\"}");
+            var datagram = new DatagramPacket(new byte[1], 1, InetAddress.getLoopbackAddress(), port);
+            try (var _ = new SteadySender("fw", _ -> socket.send(datagram))) {
+                assertThat(form.row("fw")).containsText(Pattern.compile("Refused\\s*no_route"));
+            }
+            gateway.api()
+                    .await(
+                            "/explain?listener=by-device&source=127.0.0.1",
+                            answer -> answer.encode().contains("this sender. No Device with the address 127.0.0.1"));
+
+            form.page().navigate("/clusters/west");
+            form.assertShows("None on this gateway");
+            form.page().navigate("/directors/new");
+            form.assertShows("it needs flows");
+            form.page().navigate("/clusters/new?type=pool");
+            form.fill(
+                    "Cluster name",
+                    "east",
+                    "Addresses",
+                    "127.0.0.1:" + FreePorts.reserveConsecutive(1),
+                    "Service",
+                    "http");
+            form.click("Next");
+            form.assertShows("the service flows among the services of each Director");
             form.page().close();
         }
     }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Reads and formats what Devices have sent to the gateways.
 final class DeviceAccountPrinter {
@@ -79,6 +81,24 @@ final class DeviceAccountPrinter {
             notes.add("Some senders may be missing: a listener has had more than gateway.device_accounts allows.");
         }
         return notes;
+    }
+
+    /// A remark on each of `rows` whose address is among the most refused senders, which its state does not show.
+    static List<String> refusals(List<JsonObject> rows, @Nullable JsonObject senders) {
+        if (senders == null) {
+            return List.of();
+        }
+        return AdminApiClient.items(senders).stream()
+                .filter(sender -> sender.getDouble("refused") > 0)
+                .filter(sender ->
+                        rows.stream().anyMatch(row -> sender.getString("name").equals(row.getString("address"))))
+                .map(sender -> "%s is %s at %s: %s."
+                        .formatted(
+                                sender.getString("name"),
+                                sender.getDouble("refused") < sender.getDouble("count") ? "partly refused" : "refused",
+                                sender.getString("listener"),
+                                Objects.toString(sender.getString("cause"), "cause unknown")))
+                .toList();
     }
 
     /// Whether other gateways than the one that answers have accounts too.

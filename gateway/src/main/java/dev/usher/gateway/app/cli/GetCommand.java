@@ -169,6 +169,10 @@ final class GetCommand extends ApiCommand {
             reader.addTraffic(kind, items);
             (kind == ResourceKind.INCIDENT ? IncidentPrinter.notes(page) : DeviceAccountPrinter.notes(page))
                     .forEach(this::note);
+            if (kind == ResourceKind.DEVICE) {
+                DeviceAccountPrinter.refusals(items, reader.client().find("/senders?sort=refused"))
+                        .forEach(this::note);
+            }
             if (items.isEmpty()) {
                 note("No " + (reader.onlyPools() ? "pools" : kind.plural())
                         + (filtered ? " match the filters." : " found."));

@@ -41,6 +41,20 @@ class DeviceAccountsIT extends CommandFixture {
 
         assertThat(result.ok()).contains("active", "1.5KiB", "GATEWAY", "edge-2");
         assertThat(result.err()).contains("of the gateway in each row");
+        assertThat(run("tap --source 192.0.2.10 --for 1s").err())
+                .contains("at gateway edge-2, and must be tapped there");
+    }
+
+    @Test
+    void onlyListedSendersWithRefusalsGetARemark() {
+        var senders = new JsonObject("""
+                {"items": [{"name": "192.0.2.1", "listener": "udp", "count": 2, "refused": 2, "cause": "acl_denied"},
+                           {"name": "192.0.2.1", "listener": "tcp", "count": 2, "refused": 0},
+                           {"name": "192.0.2.2", "listener": "udp", "count": 2, "refused": 2, "cause": "no_route"}]}
+                """);
+
+        assertThat(DeviceAccountPrinter.refusals(List.of(JsonObject.of("address", "192.0.2.1")), senders))
+                .containsExactly("192.0.2.1 is refused at udp: acl_denied.");
     }
 
     @Test

@@ -57,7 +57,10 @@ export function deviceList() {
   `;
   return {
     title: 'Devices',
-    load: () => list.load(),
+    async load() {
+      const [result, senders] = await Promise.all([list.load(), get('/senders', { sort: 'refused' })]);
+      return { ...result, items: result.items.map((row) => ({ ...row, refusal: refusalOf(row, senders) })) };
+    },
     render: (result) => html`
       <div class="head">
         <h1>Devices</h1>
@@ -69,7 +72,8 @@ export function deviceList() {
           ? rows(result)
           : html`
               <p class="empty">
-                There is no Device yet. Whatever sends to a TCP or UDP listener appears here. Add your firewalls and
+                There is no Device yet. Senders that a TCP or UDP listener accepts appear here, and refused ones under
+                <a href="/senders?sort=refused">Senders</a>. Add your firewalls and
                 switches to see them by name, and so that nobody deletes the cluster that they send to.
               </p>
             `
@@ -97,7 +101,7 @@ const silentLink = ({ silent }) =>
 
 function origin({ gateway, items }) {
   const source = items.some(({ account }) => account?.gateway) ? 'the gateway in each row,' : `gateway ${gateway}`;
-  return html`<p class="hint source">Traffic is that of ${source} since its start. Agents are among the <a href="/senders">top senders</a>.</p>`;
+  return html`<p class="hint source">Traffic is that of ${source} since its start. Agents and refused addresses are among the <a href="/senders">top senders</a>.</p>`;
 }
 
 const limitNotice = () =>
@@ -107,7 +111,16 @@ const limitNotice = () =>
       <code>gateway.device_accounts</code> allows. Their data is relayed all the same.`,
   );
 
-function stateCell({ state, account, address }) {
+const refusalOf = ({ address, account }, senders) =>
+  senders.items.find(
+    ({ name, listener, refused }) => refused && name === address && (!account || listener === account.listener),
+  );
+
+function stateCell({ state, account, address, refusal }) {
+  if (refusal) {
+    const mark = refusal.refused < refusal.count ? status('warning', 'Partly refused') : status('error', 'Refused');
+    return html`${mark} <p class="why"><a href="/senders?sort=refused">${refusal.cause ?? 'See Senders'}</a></p>`;
+  }
   const why =
     state === 'silent'
       ? `Usual gap: ${duration(Math.max(1000, account.usual_gap_ms))}`

@@ -2,6 +2,10 @@ package dev.usher.gateway.control.api.resource.diagnostics;
 
 import dev.usher.gateway.control.api.AdminApiDependencies;
 import dev.usher.gateway.control.api.json.RecordEncoder;
+import dev.usher.gateway.control.api.resource.InventoryReader;
+import dev.usher.gateway.control.report.GatewayDeviceAccount;
+import dev.usher.gateway.control.report.SharedDeviceAccounts;
+import dev.usher.gateway.control.store.StoreUnavailableException;
 import dev.usher.gateway.core.explain.ExplainQuery;
 import dev.usher.gateway.core.explain.Explanation;
 import dev.usher.gateway.core.status.DeviceStatus;
@@ -20,11 +24,35 @@ record TappedSenders(TapFilter filter, AdminApiDependencies dependencies) {
 
     /// Blocks.
     List<String> describe() {
-        var known = Stream.concat(accounts(), exchanges()).toList();
+        var known = Stream.concat(atOtherGateways(), Stream.concat(accounts(), exchanges()))
+                .toList();
         return known.isEmpty()
                 ? List.of(
                         "It remembers no such sender. Check the sender's target and port, the network between, and your other gateways.")
                 : known;
+    }
+
+    /// Empty while the store is unavailable.
+    private Stream<String> atOtherGateways() {
+        var local = dependencies.localGateway();
+        var store = local.sharedStore();
+        if (store == null || !store.availability().reachable()) {
+            return Stream.empty();
+        }
+        try {
+            var others = InventoryReader.awaitStore(
+                    new SharedDeviceAccounts(store, local.instance(), local.ticker()).ofOthers());
+            var self = dependencies.gatewayInfo().name();
+            return GatewayDeviceAccount.merge(self, dependencies.devices().get(), others.toList()).stream()
+                    .filter(each -> each.gateway() != null && !self.equals(each.gateway()))
+                    .filter(each -> filter.selects(
+                            each.account().listener(), each.account().source(), null))
+                    .limit(SENTENCES_OF_A_KIND_MAX)
+                    .map(each -> "%s last sent to %s at gateway %s, and must be tapped there."
+                            .formatted(each.account().source(), each.account().listener(), each.gateway()));
+        } catch (StoreUnavailableException _) {
+            return Stream.empty();
+        }
     }
 
     private Stream<String> accounts() {
