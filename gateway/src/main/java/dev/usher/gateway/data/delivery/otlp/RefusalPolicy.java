@@ -362,14 +362,15 @@ final class RefusalPolicy {
         return !director.budget.isLimited(nowNanos) && director.budget.onShortage(nowNanos) < patienceNanos;
     }
 
-    /// Whether `device` still waits after its refusal. The full batch waits only for the pauses of the budget.
+    /// Whether `device` still waits after its refusal. The full batch waits only for the pauses of the budget. An
+    /// extra request also waits for those of an outage, unless it is a repeat at a working Director.
     boolean isHeldBack(IpAddress device, ExportHistory director, long nowNanos) {
         if (purposeOf(device, director, nowNanos) == null
                 || backlog.isLastTry()
                 || !kind.isRetry() && standing(device).waitHasEnded()) {
             return false;
         }
-        return repeats(device)
+        return repeats(device) && director.isWorking(nowNanos)
                 ? director.backoff.delays(keyOf(device), nowNanos)
                 : director.backoff.holdsBack(keyOf(device), nowNanos);
     }

@@ -41,7 +41,8 @@ class DeliverySim {
         "95381, a line with 429 before others that are aside",
         "107161, refused messages in an export that holds them back",
         "153925, a listener that ends while its replay repeats",
-        "159694, an old refusal at another Director"
+        "159694, an old refusal at another Director",
+        "183532, repeats that go to another Director in its long outage"
     })
     void aRareScheduleKeepsEveryPromise(long seed, String situation) {
         assertThatCode(() -> DeliverySimulation.run(seed, null)).as(situation).doesNotThrowAnyException();
