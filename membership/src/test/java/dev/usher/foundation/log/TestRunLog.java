@@ -62,9 +62,8 @@ public final class TestRunLog implements BeforeEachCallback, AfterAllCallback, T
     @Override
     public void afterAll(ExtensionContext context) {
         context.getExecutionException().ifPresent(cause -> testFailed(context, cause));
-        context.getRoot()
-                .getStore(ExtensionContext.Namespace.GLOBAL)
-                .getOrComputeIfAbsent(TestRunLog.class, _ -> (AutoCloseable) this::printResult);
+        context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(TestRunLog.class, _ ->
+                (AutoCloseable) this::printResult);
         int count = classes.incrementAndGet();
         if (ENABLED && count % CLASSES_PER_LINE == 0) {
             CONSOLE.println(
