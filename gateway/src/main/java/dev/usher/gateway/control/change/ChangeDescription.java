@@ -106,7 +106,7 @@ public final class ChangeDescription {
         }
         addText(field + ": " + String.join(", ", leading) + (rest.isEmpty() ? "" : " and " + rest.size() + " more"));
         if (!rest.isEmpty()) {
-            restsOfLists.add("the rest of " + field + ": " + String.join(", ", rest));
+            restsOfLists.add(field + ": " + String.join(", ", rest));
         }
     }
 

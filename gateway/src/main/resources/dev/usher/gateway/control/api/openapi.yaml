@@ -2004,7 +2004,7 @@ components:
     TokenId: {name: id, in: path, required: true, schema: {type: string}}
     IfMatch: {name: If-Match, in: header, required: true, schema: {type: string}, description: ETag of the object as it was last read}
     IfMatchOptional: {name: If-Match, in: header, schema: {type: string}, description: ETag that the object must still have}
-    DryRun: {name: dry_run, in: query, schema: {type: boolean, default: false}, description: "Only show what would change. The header `Prefer: lockout=none` skips the preview of refused senders."}
+    DryRun: {name: dry_run, in: query, schema: {type: boolean, default: false}, description: Only show what would change}
     Cursor: {name: cursor, in: query, schema: {type: string}, description: next_cursor of the previous page}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
     ExportFormat: {name: format, in: query, description: JSON Lines or CSV, schema: {enum: [jsonl, csv], default: jsonl}}
