@@ -183,6 +183,10 @@ class MixedGatewaysIT {
         today.start();
         awaitServing(today);
         allow(old, "\"127.0.0.1\", \"127.0.0.9\"");
+        Eventually.holds(
+                "the other gateway shows the new revision",
+                LIMIT,
+                () -> today.api.get("/api/v1/clusters").body().contains("\"127.0.0.9\""));
         assertThat(revert(today, newestUpdate(today)).body()).contains("not_revertible", "an earlier release");
         var blocks = IntStream.range(0, 500).mapToObj(i -> "\"10." + i / 250 + "." + i % 250 + ".0/24\"");
         allow(today, blocks.collect(Collectors.joining(", ")) + ", \"0.0.0.0/0\"");
