@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /// would enlarge it up to the largest heap, with what closed connections have left there, and no flag changes that.
 ///
 /// The process stands still meanwhile. Senders by TCP wait and health checks excuse it, but the kernel drops
-/// datagrams that do not fit. So a collection is put off while those of the last minute would not have fitted.
-/// *Confined to one thread.*
+/// datagrams that do not fit. So a collection is put off while those of the last minute, or a sudden burst,
+/// would not fit. *Confined to one thread.*
 public final class FullCollections {
 
     private static final System.Logger LOG = System.getLogger(FullCollections.class.getName());

@@ -4,17 +4,22 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures how soon a UDP listener's receive buffers would be half full if nothing read them. Whatever overflows
 /// a buffer contains such a half, so a pause that is shorter than all of them would have cost no datagram.
+/// A burst can also follow a long silence, so one is assumed for every listener that has ever got a datagram.
 /// *Thread-safe:* one atomic minimum.
 public final class ReceiveBufferFill {
 
     /// About what the kernel counts for a datagram beside its bytes, which it rounds up to a power of two.
     private static final int OVERHEAD_BYTES = 1024;
 
-    private final AtomicLong shortestNanos = new AtomicLong(Long.MAX_VALUE);
+    /// 10,000 datagrams of 250 bytes a second, for which the default `receive_buffer` is meant.
+    private static final int ASSUMED_BURST_NANOS_PER_BYTE = 65;
 
-    /// The shortest time since the last call; `Long.MAX_VALUE` if no socket has received that much.
+    private final AtomicLong shortestNanos = new AtomicLong(Long.MAX_VALUE);
+    private volatile long assumedBurstFitsNanos = Long.MAX_VALUE;
+
+    /// The shortest time since the last call, and at most the time for which a buffer holds the assumed burst.
     public long takeShortestNanos() {
-        return shortestNanos.getAndSet(Long.MAX_VALUE);
+        return Math.min(shortestNanos.getAndSet(Long.MAX_VALUE), assumedBurstFitsNanos);
     }
 
     /// @param grantedBytes of which Linux holds twice as many
@@ -34,6 +39,9 @@ public final class ReceiveBufferFill {
         }
 
         public void onDatagram(int length, long nowNanos) {
+            if (bytes == 0) {
+                assumedBurstFitsNanos = 2L * grantedBytes * ASSUMED_BURST_NANOS_PER_BYTE;
+            }
             bytes += OVERHEAD_BYTES + 2 * length;
             if (bytes >= grantedBytes) {
                 shortestNanos.accumulateAndGet(nowNanos - startNanos, Math::min);

@@ -43,12 +43,25 @@ class FullCollectionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8192, 20000, 1", "8192, 60000, 0", "32768, 60000, 1", "208, 300, 1", "208, 2000, 0"})
+    @CsvSource({"8192, 20000, 1", "8192, 60000, 0", "32768, 60000, 1", "208, 0, 1", "208, 2000, 0"})
     void collectsOnlyIfTheReceiveBufferOutlastsThePause(int bufferKib, int perSecond, int expected) {
         socket = fill.ofSocket(bufferKib << 10, nowNanos);
         old.usedMib = 65;
 
         pass(20, perSecond);
+
+        assertThat(old.collected).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"208, 0", "4096, 1", "8192, 1"})
+    void theBufferMustHoldABurstAfterSilence(int bufferKib, int expected) {
+        socket = fill.ofSocket(bufferKib << 10, nowNanos);
+        pass(1, 1);
+        pass(3600, 0);
+        old.usedMib = 65;
+
+        pass(20, 0);
 
         assertThat(old.collected).isEqualTo(expected);
     }
