@@ -71,7 +71,10 @@ public final class KeyFile {
         try {
             return Pem.certificatesAmongOtherBlocks(content);
         } catch (CertificateException e) {
-            throw new CertificateException(e.getMessage() + " (expected: a valid certificate)", e);
+            throw new CertificateException(
+                    "one of its certificates is cut off or damaged: " + e.getMessage()
+                            + " (expected: a valid certificate)",
+                    e);
         }
     }
 

@@ -99,7 +99,9 @@ class ReloadableCertificatesTest {
         assertThat(problems).hasSize(8);
         assertThat(problems.get(0)).isEqualTo(missing + ": does not exist (expected: a readable PEM file)");
         assertThat(problems.get(1)).isEqualTo(empty + ": no certificate in it (expected: PEM, BEGIN CERTIFICATE)");
-        assertThat(problems.get(2)).startsWith(cut + ": ").endsWith("(expected: a valid certificate)");
+        assertThat(problems.get(2))
+                .startsWith(cut + ": one of its certificates is cut off")
+                .endsWith("(expected: a valid certificate)");
         assertThat(problems.get(3)).isEqualTo(large + ": more than 1048576 bytes (expected: a PEM file)");
         assertThat(problems.get(4)).startsWith(directory + ": ").endsWith("(expected: a readable PEM file)");
         assertThat(problems.get(5)).startsWith(missing + ": does not exist");
