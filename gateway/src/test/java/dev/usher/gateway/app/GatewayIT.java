@@ -11,9 +11,11 @@ import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.data.net.CertificateLoadException;
 import dev.usher.gateway.data.net.ServerSockets;
+import dev.usher.gateway.data.relay.datagram.EpollUdpSocket;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
+import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.lang.ref.Reference;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,9 +57,9 @@ class GatewayIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /// These belong to the process, and no gateway may end them: the JDK's, Netty's, and the pool of health checks.
+    /// No gateway may end these threads of the process: the JDK's, JUnit's, Netty's, and the pool of health checks.
     private static final Pattern SHARED_THREADS = Pattern.compile(
-            "(ForkJoinPool|VirtualThread|globalEventExecutor|probe-|process reaper|Cleaner-).*|.*Poller");
+            "(ForkJoinPool|VirtualThread|globalEventExecutor|probe-|process reaper|Cleaner-|junit-).*|.*Poller");
 
     private final LocalPorts ports = new LocalPorts();
     private final Map<String, Integer> tcpPorts = Stream.of("admin", "metrics", "control", "http", "tls")
@@ -201,6 +204,24 @@ class GatewayIT {
     }
 
     @Test
+    void aFailedStartClosesAnInheritedSocketThatItHasNeverRead() throws IOException {
+        Epoll.ensureAvailability();
+        var socket = EpollUdpSocket.listen(new InetSocketAddress("127.0.0.1", udpPort), true, 1 << 16);
+        var address =
+                new ServerSockets.Address(configuration.listeners().getLast().address(), true);
+        var inherited = new ServerSockets(Map.of(address, List.of(socket.intValue())));
+        Runnable fails = () -> {
+            throw new IllegalStateException("the last step");
+        };
+
+        assertThatThrownBy(() -> start(inherited, fails))
+                .hasMessage("the last step")
+                .hasNoSuppressedExceptions();
+
+        assertNothingIsLeft();
+    }
+
+    @Test
     void theReloadersPublishTheirMetrics(Vertx vertx) throws Exception {
         var certificate = "{certificate=\"" + folder.resolve("listener.crt") + "\"} ";
         var gateway = start(() -> {});
@@ -241,10 +262,14 @@ class GatewayIT {
     }
 
     private Gateway start(Runnable beforeServing) throws CertificateLoadException {
+        return start(new ServerSockets(Map.of()), beforeServing);
+    }
+
+    private Gateway start(ServerSockets sockets, Runnable beforeServing) throws CertificateLoadException {
         var options = new Gateway.StartOptions(
                 new ConfigurationFileWatcher(folder.resolve("gateway.yaml")),
                 configuration,
-                new StartupSockets(new ServerSockets(Map.of()), null),
+                new StartupSockets(sockets, null),
                 (_, _) -> {},
                 beforeServing,
                 false);
