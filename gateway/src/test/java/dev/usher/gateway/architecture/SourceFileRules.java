@@ -84,12 +84,17 @@ final class SourceFileRules {
         boolean inTextBlock = false;
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
+            if (line.isEmpty()) {
+                continue;
+            }
             var position = file + ":" + (i + 1) + ": ";
             if (!inTextBlock && tooLong(line)) {
                 violations.add(position + "longer than " + COLUMNS_MAX + " columns");
             }
-            lineViolations(isTest, file, line).forEach(violation -> violations.add(position + violation));
-            inTextBlock ^= TEXT_BLOCK.matcher(line).results().count() % 2 == 1;
+            lineViolations(isTest, file, line.stripLeading())
+                    .forEach(violation -> violations.add(position + violation));
+            inTextBlock ^= line.contains(TEXT_BLOCK.pattern())
+                    && TEXT_BLOCK.matcher(line).results().count() % 2 == 1;
         }
         return violations;
     }
@@ -102,7 +107,8 @@ final class SourceFileRules {
 
     private static List<String> lineViolations(boolean isTest, Path file, String line) {
         var violations = new ArrayList<String>();
-        var code = COMMENT.matcher(line).replaceAll("");
+        var code =
+                line.contains("/") || line.contains("*") ? COMMENT.matcher(line).replaceAll("") : line;
         if (OPEN_TASK.matcher(line).find()) {
             violations.add("an open task (expected: done, or an issue in the tracker)");
         }
