@@ -129,6 +129,10 @@ final class ControlPlane {
         }
         holds.start(timers);
         publisher.start(timers);
+        var predecessor = context.startupSockets().predecessor();
+        if (predecessor != null) {
+            holds.followPredecessor(predecessor.drains());
+        }
         dataPlane.rebalancer().start(timers);
         dataPlane.startSampler(timers);
         if (stored != null) {

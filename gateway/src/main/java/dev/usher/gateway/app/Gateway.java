@@ -20,6 +20,7 @@ import dev.usher.gateway.app.takeover.ReloadResult;
 import dev.usher.gateway.app.takeover.TlsHandover;
 import dev.usher.gateway.control.api.server.AdminServer;
 import dev.usher.gateway.control.channel.ControlChannelServer;
+import dev.usher.gateway.control.cluster.DirectorHolds;
 import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.reconcile.StoreComponents;
 import dev.usher.gateway.control.report.DirectorReporter;
@@ -360,6 +361,10 @@ final class Gateway {
         var uses = new ArrayList<>(data.certificates().uses());
         uses.addAll(DirectorAuthorities.of(configuration.clusters()));
         return uses;
+    }
+
+    DirectorHolds holds() {
+        return control.holds;
     }
 
     DirectorReporter directorReporter() {

@@ -42,7 +42,8 @@ final class GatewayProcessLifecycle {
                 gateway::discoveryAnswers,
                 gateway::takeoverProblem,
                 gateway.directorReporter()::answer,
-                gateway::tlsHandover);
+                gateway::tlsHandover,
+                gateway.holds()::deadlinesEpochMillis);
         this.commandSocket = new CommandSocket(
                 CommandSocket.pathOf(options.configuration().gateway()),
                 new CommandSocketClient.Status(
@@ -65,7 +66,7 @@ final class GatewayProcessLifecycle {
         var predecessor = startupSockets.predecessor();
         if (predecessor != null) {
             predecessor.forgetTicketSecrets();
-            predecessor.replace(lost -> lost.addTo(gateway.meters()));
+            predecessor.replace(gateway.holds()::followPredecessor, lost -> lost.addTo(gateway.meters()));
             takingOver = false;
         }
         commandSocket.open();

@@ -115,6 +115,27 @@ class DrainWaitIT {
         assertWaitsFor(request, idle);
     }
 
+    @Test
+    @Tag("soak")
+    @Tag("upgrades")
+    void withoutAStoreADrainOutlastsATakeover() throws Exception {
+        var first = start("busy", busyPort, "").awaitReady();
+        var request = holdRequest();
+        var drained = director(true);
+        first.adminApi().post("/api/v1/directors/" + drained + "/drain", "{\"timeout\": \"5m\"}");
+
+        var second = open(first.takeOver());
+        awaitLog(second, "shutting down: waiting up to");
+
+        assertThat(second.adminApi().director(drained).getString("state")).isEqualTo("drained");
+        assertWaitsFor(request, second);
+        try (var client = RawClient.connect(busyPort)) {
+            for (int i = 0; i < 20; i++) {
+                assertThat(client.get("/").body()).startsWith("d-").isNotEqualTo(drained);
+            }
+        }
+    }
+
     /// Returns what the command has printed.
     private String assertWaitsFor(RawClient request, GatewayProcess asked) throws IOException {
         var name = director(true);

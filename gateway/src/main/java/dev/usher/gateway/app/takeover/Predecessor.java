@@ -3,6 +3,7 @@ package dev.usher.gateway.app.takeover;
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.control.report.ReplacedProcess;
+import dev.usher.gateway.core.model.DirectorName;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import io.vertx.core.json.JsonObject;
@@ -30,6 +31,7 @@ public final class Predecessor implements ReplacedProcess {
     private final CommandConnection connection;
     private final long pid;
     private final Map<String, String> discoveryAnswers;
+    private final Map<DirectorName, Long> drains;
     private final List<Integer> descriptors;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final boolean canReport;
@@ -49,6 +51,7 @@ public final class Predecessor implements ReplacedProcess {
         this.discoveryAnswers = offer.getJsonObject("discovered", new JsonObject()).stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, answer -> answer.getValue().toString()));
+        this.drains = drainsIn(offer);
         this.descriptors = List.copyOf(descriptors);
     }
 
@@ -103,6 +106,17 @@ public final class Predecessor implements ReplacedProcess {
 
     public Map<String, String> discoveryAnswers() {
         return discoveryAnswers;
+    }
+
+    /// The deadlines of its drains when the takeover began, in milliseconds since the epoch.
+    public Map<DirectorName, Long> drains() {
+        return drains;
+    }
+
+    /// Releases up to 0.5.0 send none.
+    private static Map<DirectorName, Long> drainsIn(JsonObject answer) {
+        var json = answer.getJsonObject("drains", new JsonObject());
+        return json.fieldNames().stream().collect(Collectors.toUnmodifiableMap(DirectorName::new, json::getLong));
     }
 
     public TlsHandover tls() {
@@ -160,11 +174,13 @@ public final class Predecessor implements ReplacedProcess {
 
     /// Tells it that this process serves, so that it stops. Also succeeds if it has died meanwhile.
     ///
+    /// @param onDrains gets its drains again, as operators may have changed them during the start
     /// @param onLost gets what it has lost from its last scrape until its end
     /// @throws IOException if it has given up waiting and goes on; then this process must stop
-    public void replace(Consumer<LostMessages> onLost) throws IOException {
+    public void replace(Consumer<Map<DirectorName, Long>> onDrains, Consumer<LostMessages> onLost) throws IOException {
         try {
-            connection.call(JsonObject.of("command", "ready"), CommandSocketClient.ANSWER_TIMEOUT);
+            var answer = connection.call(JsonObject.of("command", "ready"), CommandSocketClient.ANSWER_TIMEOUT);
+            onDrains.accept(drainsIn(answer));
         } catch (IOException problem) {
             ended.complete(null);
             if (new CommandSocketClient(socket).exists()) {

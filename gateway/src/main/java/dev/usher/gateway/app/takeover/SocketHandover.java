@@ -2,6 +2,7 @@ package dev.usher.gateway.app.takeover;
 
 import dev.usher.foundation.address.HostLookup;
 import dev.usher.foundation.systemd.SystemdNotifier;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.data.net.ServerSockets;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// The running gateway's side of a takeover; [Predecessor] is the new process's side.
 ///
 /// ```
-/// takeover {pid, systemd, receiver}  ->  {pid, sockets, reports, tls}
+/// takeover {pid, systemd, receiver}  ->  {pid, sockets, reports, tls, drains}
 /// socket, once for each              ->  {}, after its descriptor was sent to the receiver
-/// ready, once it accepts too         ->  {}: this process accepts nothing more, and finishes what it has
+/// ready, once it accepts too         ->  {drains}: this process accepts nothing more, and finishes what it has
 /// {drains}, any number of times      ->  {report}: what it has in flight with the drained Directors
 ///                                     <-  {lost}, before it ends
 /// ```
@@ -38,6 +39,9 @@ public final class SocketHandover {
     /// So many names of the greatest length fit into one line of a [CommandConnection].
     private static final int HOST_NAMES_MAX = 3_000;
 
+    /// So many drains fit beside them.
+    private static final int DRAINS_MAX = 1_000;
+
     /// How long the new process may take to start.
     public static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
@@ -49,6 +53,7 @@ public final class SocketHandover {
     private final Supplier<Optional<String>> obstacle;
     private final UnaryOperator<JsonObject> reporter;
     private final Supplier<TlsHandover> tls;
+    private final Supplier<Map<DirectorName, Long>> drains;
 
     /// The process that is taking over, or has; 0 for none.
     private long successor;
@@ -60,6 +65,7 @@ public final class SocketHandover {
     /// @param replaced is completed when the new process serves; then this one must stop
     /// @param obstacle why a new process would serve less than this one
     /// @param reporter answers the new process's drains with a report
+    /// @param drains the deadlines of the operators' drains, in milliseconds since the epoch
     public SocketHandover(
             ServerSockets sockets,
             SystemdNotifier systemd,
@@ -68,7 +74,9 @@ public final class SocketHandover {
             Supplier<Map<String, String>> discoveryAnswers,
             Supplier<Optional<String>> obstacle,
             UnaryOperator<JsonObject> reporter,
-            Supplier<TlsHandover> tls) {
+            Supplier<TlsHandover> tls,
+            Supplier<Map<DirectorName, Long>> drains) {
+        this.drains = drains;
         this.tls = tls;
         this.reporter = reporter;
         this.obstacle = obstacle;
@@ -93,7 +101,7 @@ public final class SocketHandover {
             beingReplaced.accept(true);
             sendSockets(connection, request.getString("receiver"));
             expect("ready", connection.receive(START_TIMEOUT));
-            connection.send(new JsonObject());
+            connection.send(JsonObject.of("drains", encodeDrains()));
         } catch (IOException | RuntimeException problem) {
             fail(pid, problem);
             return;
@@ -144,6 +152,7 @@ public final class SocketHandover {
         var offer = JsonObject.of(
                         "pid", ProcessHandle.current().pid(), "sockets", socketCount, "discovered", discovered)
                 .put("reports", true)
+                .put("drains", encodeDrains())
                 .put(
                         "addresses",
                         new JsonObject(Map.<String, Object>copyOf(HostLookup.addressesInUse(HOST_NAMES_MAX))));
@@ -162,6 +171,14 @@ public final class SocketHandover {
             }
         }
         return offer;
+    }
+
+    private JsonObject encodeDrains() {
+        var json = new JsonObject();
+        drains.get().entrySet().stream()
+                .limit(DRAINS_MAX)
+                .forEach(drain -> json.put(drain.getKey().value(), drain.getValue()));
+        return json;
     }
 
     /// Sends one descriptor for each request, as the receiver's queue may be short.

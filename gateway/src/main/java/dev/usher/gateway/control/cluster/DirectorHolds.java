@@ -50,6 +50,9 @@ public final class DirectorHolds implements SidecarDrainTargets {
     /// Orders drains where no transaction does, so that only one of two is told that it began the drain.
     private final Object drainsWithoutStore = new Object();
 
+    /// Guarded by `drainsWithoutStore`.
+    private Map<DirectorName, Long> inherited = Map.of();
+
     private StoredDrains stored;
     private boolean storeRead;
     private boolean transactionWanted;
@@ -153,6 +156,26 @@ public final class DirectorHolds implements SidecarDrainTargets {
             updateHolds();
         }
         states.notifyListeners();
+    }
+
+    /// Takes the drains of the process that this one replaces, if there is no store that has them. Both processes take
+    /// commands for a moment, so only what has changed there since the last call is applied.
+    public void followPredecessor(Map<DirectorName, Long> deadlinesEpochMillis) {
+        if (store != null) {
+            return;
+        }
+        synchronized (drainsWithoutStore) {
+            inherited.keySet().stream()
+                    .filter(director -> !deadlinesEpochMillis.containsKey(director))
+                    .forEach(director -> states.release(director, HoldReason.OPERATOR));
+            deadlinesEpochMillis.forEach((director, until) -> {
+                if (!until.equals(inherited.get(director))) {
+                    var left = Duration.ofMillis(until - ticker.epochMillis());
+                    states.hold(director, HoldReason.OPERATOR, left, /* force= */ true, Set.of());
+                }
+            });
+            inherited = deadlinesEpochMillis;
+        }
     }
 
     /// The drains in force, also those of Directors that only other gateways have.

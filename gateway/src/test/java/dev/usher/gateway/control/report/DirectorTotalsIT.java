@@ -25,6 +25,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -162,6 +163,24 @@ class DirectorTotalsIT {
         old.inFlight = 0;
         successor.totals.exchange().join();
         assertThat(successor.total().inFlightTotal()).isZero();
+    }
+
+    @Test
+    void withoutAStoreASuccessorKeepsTheCommandsThatEitherProcessGotDuringTheTakeover() {
+        var holds = new Node("edge b", 5, null, null).holds;
+        var undrainedThere = ClusterFixtures.director(1);
+        var undrainedHere = ClusterFixtures.director(2);
+        var drainedThere = ClusterFixtures.director(3);
+        long past = time.epochMillis() - 1_000;
+
+        holds.followPredecessor(Map.of(undrainedThere, past, undrainedHere, past));
+        holds.undrain(AUTHOR, undrainedHere).join();
+        holds.drain(AUTHOR, DIRECTOR, TIMEOUT, true, Set.of()).join();
+        holds.followPredecessor(Map.of(undrainedHere, past, drainedThere, past));
+
+        assertThat(holds.deadlinesEpochMillis())
+                .containsOnlyKeys(DIRECTOR, drainedThere)
+                .containsEntry(drainedThere, past);
     }
 
     @Test
