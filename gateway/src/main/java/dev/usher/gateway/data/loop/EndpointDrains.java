@@ -23,7 +23,8 @@ public final class EndpointDrains {
         UNHEALTHY(
                 RejectionCause.DIRECTOR_DRAINED,
                 "cut by the gateway, as the Director has failed its health checks for shutdown.drain_timeout"),
-        MOVED(RejectionCause.ROUTE_CHANGED, "cut by the gateway, as the Director has another address or port");
+        MOVED(RejectionCause.ROUTE_CHANGED, "cut by the gateway, as the Director has another address or port"),
+        REROUTED(RejectionCause.ROUTE_CHANGED, "cut by the gateway, as its route leads elsewhere");
 
         private final RejectionCause cause;
         private final String detail;
@@ -57,7 +58,8 @@ public final class EndpointDrains {
     /// To be called periodically for each live exchange.
     void review(RelayedExchange exchange, long nowNanos) {
         var slot = exchange.isLive() ? exchange.slot() : null;
-        var reason = slot == null ? null : update(slot, exchange.authenticated().routed(), nowNanos);
+        var reason =
+                slot == null ? null : update(slot, exchange.authenticated().routed(), /* offRoute= */ false, nowNanos);
         if (slot == null || reason == null) {
             return;
         }
@@ -69,10 +71,10 @@ public final class EndpointDrains {
         }
     }
 
-    /// The same for a TCP connection without framing.
+    /// The same for a TCP connection without framing, which is also drained when its route leads elsewhere.
     public void review(ByteRelay relay, RoutedExchange routed, long nowNanos) {
         var slot = relay.slot();
-        var reason = slot == null ? null : update(slot, routed, nowNanos);
+        var reason = slot == null ? null : update(slot, routed, relay.isOffRoute(), nowNanos);
         if (slot == null || reason == null) {
             return;
         }
@@ -89,8 +91,8 @@ public final class EndpointDrains {
     }
 
     /// Begins or ends the drain of `slot`, and returns its reason; null if the exchange may stay.
-    private @Nullable Reason update(InFlightSlot slot, RoutedExchange routed, long nowNanos) {
-        var reason = reasonToLeave(slot.endpoint(), routed);
+    private @Nullable Reason update(InFlightSlot slot, RoutedExchange routed, boolean offRoute, long nowNanos) {
+        var reason = offRoute ? Reason.REROUTED : reasonToLeave(slot.endpoint(), routed);
         slot.setDraining(reason != null, nowNanos);
         return reason;
     }

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.cluster.TokenByteRate;
+import dev.usher.gateway.core.config.listener.RoutingRule;
 import dev.usher.gateway.core.config.listener.TcpListenerSettings;
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.JwtVerifier;
@@ -306,15 +307,56 @@ public final class Authoriser extends AccessStages implements RequestAuthoriser 
 
     @Override
     public Duration timeToFinish(AuthenticatedExchange previous) {
+        return checkFormerAccess(previous) == null ? Duration.ZERO : state.drains.timeout();
+    }
+
+    /// Routes that waive the token or match addresses grant access themselves, so to change them is to revoke it.
+    @Override
+    public @Nullable AuthenticatedExchange authoriseWithoutRoute(AuthenticatedExchange previous) {
+        var before = previous.routed();
+        var policy = listener.policy(state.clusters.appliedSnapshot());
+        return policy == null || before.tokenWaived() || matchesAddresses(before.listener()) || matchesAddresses(policy)
+                ? null
+                : authoriseOnFormerRoute(previous);
+    }
+
+    private static boolean matchesAddresses(ListenerPolicy policy) {
+        var routes = policy.table().written();
+        return RoutingRule.matchDevices(routes)
+                || routes.stream().anyMatch(route -> route.match().source() != null);
+    }
+
+    /// An exchange on a route that it would no longer take, with its present clusters and token; null if they do not
+    /// admit it. A cluster that is gone could not revoke it later, and so admits nothing.
+    @Nullable
+    AuthenticatedExchange authoriseOnFormerRoute(AuthenticatedExchange previous) {
+        var snapshot = state.clusters.appliedSnapshot();
+        var before = previous.routed();
+        var policy = listener.policy(snapshot);
+        var cluster = snapshot.cluster(before.cluster().name());
+        if (cluster == null
+                || snapshot.cluster(before.accessCluster().name()) == null
+                || policy == null
+                || policy.tokenRequirement() != before.listener().tokenRequirement()) {
+            return null;
+        }
+        var admitted = checkFormerAccess(previous);
+        return admitted == null || before.fallbackFrom() == null
+                ? admitted
+                : admitted.at(admitted.routed().toFallback(cluster, before.service()));
+    }
+
+    /// The exchange at the first cluster of its route; null if that refuses it, or has changed its token's attributes.
+    private @Nullable AuthenticatedExchange checkFormerAccess(AuthenticatedExchange previous) {
         var before = previous.routed();
         var access = before.toFirst(currentOrLast(before.accessCluster()));
-        var token = previous.token();
-        boolean admitted = currentOrLast(before.cluster()).enabled()
-                && access.cluster().enabled()
-                && checkAccess(access, new PresentedToken.Known(token), listener.ticker.epochMillis())
-                        instanceof Passed(AuthenticatedExchange(var _, var current, var _))
-                && (token == null || current == null || token.attributes().equals(current.attributes()));
-        return admitted ? state.drains.timeout() : Duration.ZERO;
+        return currentOrLast(before.cluster()).enabled()
+                        && access.cluster().enabled()
+                        && checkAccess(access, new PresentedToken.Known(previous.token()), nowMillis())
+                                instanceof Passed(var current)
+                        && previous.attributes().equals(current.attributes())
+                ? current
+                : null;
     }
 
     /// A cluster that is gone may only have been renamed.

@@ -236,7 +236,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
     private void accept(AuthenticatedExchange authenticated) {
         end();
         var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
-        var client = new TcpExchange.Client(admitted, connection, addresses, identity, awaitsConnectResponse());
+        var client = new TcpSender(admitted, connection, addresses, identity, awaitsConnectResponse());
         new TcpExchange(state, exchanges, authoriser, client, authenticated).start();
         connection.replay(unread);
     }

@@ -1,7 +1,6 @@
 package dev.usher.gateway.data.pipeline;
 
 import dev.usher.gateway.core.config.listener.DeviceRates;
-import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.SourceAddressMode;
 import dev.usher.gateway.core.exchange.AccessLogEntry.DeviceConnection;
 import dev.usher.gateway.core.exchange.AccessLogEntry.Timings;
@@ -18,10 +17,8 @@ import dev.usher.gateway.data.count.DeviceAccount;
 import dev.usher.gateway.data.count.TrafficCounter;
 import dev.usher.gateway.data.delivery.TimeoutClock;
 import dev.usher.gateway.data.delivery.spool.ConnectionOrder;
-import dev.usher.gateway.data.delivery.spool.SpoolOrigin;
 import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.ThrottleOrder;
-import dev.usher.gateway.data.loop.AdmittedConnection;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.ServiceDirectorSelector;
 import dev.usher.gateway.data.observability.DecisionRecord;
@@ -30,9 +27,6 @@ import dev.usher.gateway.data.relay.device.SyslogOriginInserter;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import dev.usher.gateway.data.relay.syslog.SyslogRelay;
 import dev.usher.gateway.data.relay.tcp.ByteRelay;
-import dev.usher.gateway.data.relay.tcp.ClientIdentity;
-import dev.usher.gateway.data.relay.tcp.ProxyHeader;
-import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import dev.usher.gateway.data.relay.tcp.TcpRelay;
 import dev.usher.gateway.data.relay.tcp.TcpRelayCallbacks;
 import io.netty.buffer.ByteBufAllocator;
@@ -51,7 +45,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     /// Only at a listener with framing.
     static final AttributeKey<Long> NUMBER = AttributeKey.valueOf("usher.number");
 
-    final Client client;
+    final TcpSender client;
     final TcpRelay relay;
 
     private final TcpExchangeRegistry registry;
@@ -74,36 +68,11 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private long bytesOut;
     private long messages;
 
-    /// @param addresses those of the socket; behind a trusted proxy those in the PROXY header
-    /// @param awaitsConnectResponse whether it has sent an HTTP `CONNECT` request
-    record Client(
-            AdmittedConnection admitted,
-            TcpPeer connection,
-            ProxyHeader.Forwarded addresses,
-            ClientIdentity identity,
-            boolean awaitsConnectResponse) {
-
-        ListenerSettings settings() {
-            return admitted.setup().settings();
-        }
-
-        SpoolOrigin origin() {
-            var to = addresses.destination();
-            return new SpoolOrigin(
-                    admitted.client(),
-                    addresses.source().getPort(),
-                    IpAddress.of(to.getAddress()),
-                    to.getPort(),
-                    identity.serverName().name(),
-                    identity.originTlvs(settings().protocol().syslog()));
-        }
-    }
-
     TcpExchange(
             EventLoopState state,
             TcpExchangeRegistry registry,
             Authoriser authoriser,
-            Client client,
+            TcpSender client,
             AuthenticatedExchange authenticated) {
         super(
                 client.admitted().listener(),
@@ -184,9 +153,23 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             refuse(RejectionCause.ACL_DENIED, "its proxy is no longer in proxy_protocol.accept_from");
             return;
         }
-        authenticated = next;
         directors.reroute(next);
-        updateCopy();
+        if (relay instanceof ByteRelay bytes && !bytes.tryFollowRoute()) {
+            drainOnFormerRoute();
+        } else {
+            authenticated = next;
+            updateCopy();
+        }
+    }
+
+    /// Its bytes still go to the former cluster, so that one counts them and must still admit them.
+    private void drainOnFormerRoute() {
+        var former = authoriser.authoriseOnFormerRoute(authenticated);
+        authenticated = Objects.requireNonNullElse(former, authenticated);
+        directors.reroute(authenticated);
+        if (former == null) {
+            refuse(RejectionCause.ROUTE_CHANGED, null);
+        }
     }
 
     /// Begins, changes or ends the copy of its messages.
@@ -361,7 +344,7 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
 
     @Override
     public void onRouted(@Nullable DirectorRuntimeState director) {
-        account.routeTo(authenticated.routed().cluster().name(), director == null ? null : director.name());
+        account.routeTo(directors.routed().cluster().name(), director == null ? null : director.name());
     }
 
     @Override

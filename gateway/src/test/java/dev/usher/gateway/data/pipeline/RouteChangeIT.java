@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests in flight while a reload leads their route elsewhere, and what the status says of those that are cut.
@@ -153,6 +154,47 @@ class RouteChangeIT {
                         .contains("has cut requests", "(1 in the last minute)");
             }
         }
+    }
+
+    @Test
+    void anUploadFinishesAlthoughItsRouteIsRemoved() throws IOException {
+        try (var gateway = withToken().start();
+                var client = RawClient.connect(gateway.port()).send(HALF_UPLOAD);
+                var director = acceptUpload()) {
+            reload(gateway, withOnlyRoute("path_prefix: /other"));
+            pass(gateway, BEFORE_DEADLINE);
+            assertThat(gateway.logEntries()).isEmpty();
+            client.send("cd");
+            Sockets.expect(director, "cd");
+            Sockets.write(director, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+
+            assertThat(client.reply().status()).isEqualTo(200);
+            assertThat(client.get("/").code()).isEqualTo("no_route");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"token, no_route", "address, no_route", "deadline, route_changed"})
+    void anUploadWithoutARouteEndsWithItsAccessOrAtTheDeadline(String end, String cause) throws IOException {
+        try (var gateway = withToken().start();
+                var client = RawClient.connect(gateway.port()).send(HALF_UPLOAD);
+                var _ = acceptUpload()) {
+            reload(gateway, withOnlyRoute("path_prefix: /other"));
+            assertThat(gateway.dataPlane().inFlight().join()).isOne();
+
+            switch (end) {
+                case "token" -> gateway.changeAccess(null, TokenDigestIndex.of(List.of()));
+                case "address" -> reload(gateway, withOnlyRoute("source: [10.0.0.0/8]"));
+                default -> pass(gateway, DEADLINE);
+            }
+
+            assertThat(client.reply().code()).isEqualTo(cause);
+        }
+    }
+
+    private TestGatewayOptions withOnlyRoute(String match) {
+        return withToken()
+                .listener("routes: [{match: {%s}, target: {cluster: eu-west, service: http}}]".formatted(match));
     }
 
     private TestGatewayOptions withToken() {

@@ -67,6 +67,7 @@ public final class ByteRelay implements TcpRelay {
     private long reportedBytes;
     private long startedNanos;
     private @Nullable Long reconnectByNanos;
+    private boolean offRoute;
     private boolean closedForReconnect;
 
     /// @param splicer that of the event loop; null if bytes cannot be spliced here
@@ -252,17 +253,42 @@ public final class ByteRelay implements TcpRelay {
 
     @Override
     public void onDirectorsChanged() {
-        if (director != null && !isOnRoute(director.slot.endpoint())) {
+        var cluster = callbacks.directors().routed().cluster();
+        if (director != null && cluster.director(director.slot.director().name()) == null) {
             abort(RejectionCause.ROUTE_CHANGED);
         }
+    }
+
+    /// Returns whether its route still leads to its Director; if not, the connection is drained. The Director may have
+    /// another name there, as in a renamed cluster, and its drains and health checks apply from now on.
+    public boolean tryFollowRoute() {
+        offRoute = director != null && !isOnRoute(director.slot.endpoint()) && !tryRename(director);
+        return !offRoute;
+    }
+
+    public boolean isOffRoute() {
+        return offRoute;
     }
 
     /// A Director's former address counts too, as it is drained.
     private boolean isOnRoute(EndpointHealth endpoint) {
         var routed = callbacks.directors().routed();
         return endpoint.director().cluster().equals(routed.cluster().name())
-                && endpoint.address().service().equals(routed.service())
-                && routed.cluster().director(endpoint.director().name()) != null;
+                && endpoint.address().service().equals(routed.service());
+    }
+
+    private boolean tryRename(DirectorSide side) {
+        var address = side.slot.endpoint().address();
+        for (var endpoint : callbacks.directors().selectable()) {
+            if (endpoint.address().host().equals(address.host())
+                    && endpoint.address().port() == address.port()) {
+                side.slot.release(false);
+                side.slot = InFlightSlot.acquire(endpoint);
+                callbacks.onRouted(endpoint.director());
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -355,8 +381,8 @@ public final class ByteRelay implements TcpRelay {
 
     /// One attempt to connect to a Director and, if it succeeds, the connection.
     private final class DirectorSide implements TcpPeer.Listener {
-        private final InFlightSlot slot;
         private final TcpPeer peer = new TcpPeer(this);
+        private InFlightSlot slot;
         private boolean connected;
         private boolean failed;
 

@@ -270,8 +270,19 @@ public abstract class RelayedExchange {
             return;
         }
         switch (judge(true)) {
-            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _, var _, var _) -> cut(cause);
+            case StageResult.Rejected<AuthenticatedExchange>(var cause, var _, var _, var _) -> onRefused(cause);
             case StageResult.Passed<AuthenticatedExchange>(var result) -> onAuthorisedAgain(result);
+        }
+    }
+
+    private void onRefused(RejectionCause cause) {
+        var admitted = RouteChange.authoriseToFinish(cause, request, summary, isStream(), stages().authoriser());
+        if (admitted == null || isWebSocket()) {
+            cut(cause);
+        } else {
+            summary.authenticated = admitted;
+            routeChanged = true;
+            cutAfter(stages().authoriser().timeToFinish(admitted).toNanos(), RejectionCause.ROUTE_CHANGED);
         }
     }
 

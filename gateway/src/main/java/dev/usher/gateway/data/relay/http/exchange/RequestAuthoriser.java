@@ -48,6 +48,11 @@ public interface RequestAuthoriser {
         return Duration.ZERO;
     }
 
+    /// A request that no route takes any more, if it may still finish; null if its sender may have lost its access.
+    default @Nullable AuthenticatedExchange authoriseWithoutRoute(AuthenticatedExchange previous) {
+        return null;
+    }
+
     /// The same request at the fallback of its route; null if none can take it.
     @Nullable
     AuthenticatedExchange authoriseAtFallback(AuthenticatedExchange exchange);
