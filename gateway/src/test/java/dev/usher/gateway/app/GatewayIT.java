@@ -206,7 +206,8 @@ class GatewayIT {
     @Test
     void aFailedStartClosesAnInheritedSocketThatItHasNeverRead() throws IOException {
         Epoll.ensureAvailability();
-        var socket = EpollUdpSocket.listen(new InetSocketAddress("127.0.0.1", udpPort), true, 1 << 16);
+        var socket =
+                EpollUdpSocket.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), udpPort), true, 1 << 16);
         var address =
                 new ServerSockets.Address(configuration.listeners().getLast().address(), true);
         var inherited = new ServerSockets(Map.of(address, List.of(socket.intValue())));
