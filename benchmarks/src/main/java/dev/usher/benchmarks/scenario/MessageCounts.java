@@ -28,6 +28,14 @@ record MessageCounts(int sent, int failed, int lost, int duplicated) {
                         .sum());
     }
 
+    static MessageCounts fromJson(JsonObject json) {
+        return new MessageCounts(
+                json.getInteger("sent"),
+                json.getInteger("failed"),
+                json.getInteger("lost"),
+                json.getInteger("duplicated"));
+    }
+
     String cell() {
         return failed + " / " + lost + " / " + duplicated;
     }

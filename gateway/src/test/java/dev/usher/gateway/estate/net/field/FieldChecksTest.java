@@ -133,6 +133,20 @@ class FieldChecksTest {
         assertThat(violations()).contains("threads").doesNotContain("memory");
     }
 
+    @Test
+    void theFiguresCountWithAndWithoutAnExcuseButOnlyForAllowedSenders() {
+        happen(Kind.DIRECTOR_KILLED, "host1", "", 100, 130);
+        List.of(10, 95, 96).forEach(second -> send(Way.TCP_TCP, Right.ALLOWED, second, Attempt.OK, "host1", "host2"));
+        List.of(20, 21).forEach(second -> send(Way.UDP_TCP, Right.ALLOWED, second, Attempt.OK));
+        send(Way.TLS_TCP, Right.ALLOWED, 30, Attempt.BROKEN);
+        send(Way.HTTP, Right.REVOCABLE, 40, 401);
+
+        assertThat(FieldFigures.count(history, FieldChecks.judge(history)).encode())
+                .isEqualToIgnoringWhitespace("""
+                {"rows": [{"traffic": "syslog to TCP", "usher": {"sent": 6, "failed": 1, "lost": 2, "duplicated": 3}}]}
+                """);
+    }
+
     /// The message's number is its second.
     private void send(Way way, Right right, int second, int status, String... hosts) {
         var message = new FieldMessage(

@@ -3,6 +3,7 @@ package dev.usher.gateway.estate.net.field;
 import static dev.usher.gateway.estate.net.field.FieldInstallation.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.gateway.testkit.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,9 @@ class FieldRunIT {
                         timeline,
                         verdict.describeViolations());
         Files.writeString(folder.resolve("report.txt"), report + "\nExcuses:\n" + verdict.describeExcuses());
+        Files.writeString(
+                folder.resolve(System.getProperty("field.figures", "figures.json")),
+                FieldFigures.count(history, verdict).encodePrettily());
         assertThat(verdict.violations()).withFailMessage(() -> report).isEmpty();
         assertThat(history.sent().stream()
                         .filter(message -> !message.copies().isEmpty())
@@ -68,6 +72,11 @@ class FieldRunIT {
         var title = "-Dfield.seed=%d -Dfield.minutes=%d: %s".formatted(seed, length.toMinutes(), layout);
         Files.writeString(folder.resolve("layout.txt"), title);
         System.out.println(title + " in " + folder);
+        // A checkout whose jar is newer than its start-up caches would start slowly, and train them under traffic.
+        try (var prepare = JavaProcess.startCommand(
+                folder.resolve("prepare.log"), List.of("env", "-u", "USHER_WARM_UP", launcher.toString(), "prepare"))) {
+            assertThat(prepare.exitCode(600)).as(prepare::output).isZero();
+        }
         var history = new FieldHistory();
         try (var installation = new FieldInstallation(folder, launcher, layout)) {
             installation.start(history);

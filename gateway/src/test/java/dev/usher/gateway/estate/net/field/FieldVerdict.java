@@ -15,6 +15,7 @@ final class FieldVerdict {
 
     private final Map<String, List<FieldMessage>> violations = new TreeMap<>();
     private final Map<String, List<FieldMessage>> excuses = new TreeMap<>();
+    private final Map<String, List<FieldMessage>> fates = new TreeMap<>();
 
     void violate(String text) {
         violations.putIfAbsent(text, new ArrayList<>());
@@ -26,6 +27,7 @@ final class FieldVerdict {
 
     /// Without an excuse, what has happened to the message is a violation. Those of one minute are listed together.
     void judge(String fate, FieldMessage message, Optional<FieldEvent> excuse) {
+        fates.computeIfAbsent(fate, _ -> new ArrayList<>()).add(message);
         excuse.ifPresentOrElse(
                 event -> excuses.computeIfAbsent(event + ": " + fate, _ -> new ArrayList<>())
                         .add(message),
@@ -33,6 +35,11 @@ final class FieldVerdict {
                         fate + " without an excuse, of "
                                 + FieldClock.format(message.sentAt()).substring(0, 5),
                         message));
+    }
+
+    /// Has a message once for each time that it was judged so, with or without an excuse.
+    List<FieldMessage> withFate(String fate) {
+        return fates.getOrDefault(fate, List.of());
     }
 
     Set<String> violations() {
