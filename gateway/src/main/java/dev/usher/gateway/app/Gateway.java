@@ -327,8 +327,10 @@ final class Gateway {
     /// Reloads the configuration soon, and the certificates whose files have changed.
     CompletableFuture<ReloadResult> reload() {
         return reloader.reloadSoon(data.certificates()::check)
-                .thenApply(result ->
-                        result.withUnusableCertificates(data.certificates().problems()));
+                .thenApply(result -> result.withUnusableCertificates(
+                                data.certificates().problems())
+                        .withWarnings(data.certificates().takeRenewalWarnings())
+                        .withWarnings(control.publisher.routeWarnings()));
     }
 
     /// @param file the one that this gateway runs with

@@ -78,6 +78,20 @@ class CertificateRenewalIT {
     }
 
     @Test
+    void aReloadWarnsOfLostNamesOnceAndOfRoutesThatLeadNowhere() throws IOException {
+        root.issue(folder, "server", "localhost", "127.0.0.1");
+        try (var gateway = start()) {
+            awaitCommandSocket(gateway);
+            root.issue(folder, "server", "localhost");
+            edit("target: {cluster: main", "target: {cluster: mian");
+
+            assertThat(reload().warnings().toString())
+                    .contains("no longer names [127.0.0.1]", "refuses their traffic: [mian]");
+            assertThat(reload().warnings().toString()).contains("[mian]").doesNotContain("no longer names");
+        }
+    }
+
+    @Test
     @Tag("soak")
     void anEarlyCertificateIsTakenOnceItIsValid() throws IOException {
         try (var gateway = start()) {

@@ -120,6 +120,13 @@ public final class CertificateReloader implements AutoCloseable {
         watched.replaceAll(this::reloadIfChanged);
     }
 
+    /// As [CertificatesFromFiles#takeRenewalWarnings], of all certificates.
+    public synchronized List<String> takeRenewalWarnings() {
+        return watched.keySet().stream()
+                .flatMap(entry -> entry.certificates.takeRenewalWarnings().stream())
+                .toList();
+    }
+
     /// One line for each owner of certificates whose files were not usable at the last check. Does not block.
     public List<String> problems() {
         return unusable.isEmpty()

@@ -1,5 +1,7 @@
 package dev.usher.gateway.app.reload;
 
+import static java.util.function.Predicate.not;
+
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.LoadedConfig;
@@ -30,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reloads the configuration file when it changes, or on request. A configuration with a mistake, or with a
@@ -157,10 +160,20 @@ public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
         if (!sourceFiles.awaitsRest()) {
             return CompletableFuture.completedFuture(result.withUnusableLists(listProblems));
         }
+        var before = current;
+        var earlier = result.lines().stream().filter(not(withoutChange::equals)).toList();
         return CompletableFuture.supplyAsync(
                 () -> {
                     checkSourceFiles(false);
-                    return result.withUnusableLists(listProblems);
+                    var since = ConfigurationDifference.between(before, current).reloadable();
+                    if (since.isEmpty() || result.outcome() != Outcome.APPLIED) {
+                        return result.withUnusableLists(listProblems);
+                    }
+                    var changes = Stream.concat(earlier.stream(), since.stream())
+                            .distinct()
+                            .toList();
+                    return new ReloadResult(Outcome.APPLIED, changes, result.warnings())
+                            .withUnusableLists(listProblems);
                 },
                 task -> Timers.on(thread).after(SourceFileWatcher.REST, task));
     }

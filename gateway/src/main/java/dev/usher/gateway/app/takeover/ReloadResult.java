@@ -3,11 +3,12 @@ package dev.usher.gateway.app.takeover;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What became of reading the configuration file again.
 ///
 /// @param lines what has changed if it was applied; otherwise why it was not
-/// @param warnings about a file that was applied
+/// @param warnings about the configuration and the certificates in use
 public record ReloadResult(Outcome outcome, List<String> lines, List<String> warnings) {
 
     public enum Outcome {
@@ -27,6 +28,13 @@ public record ReloadResult(Outcome outcome, List<String> lines, List<String> war
 
     public ReloadResult(Outcome outcome, List<String> lines) {
         this(outcome, lines, List.of());
+    }
+
+    public ReloadResult withWarnings(List<String> more) {
+        return new ReloadResult(
+                outcome,
+                lines,
+                Stream.concat(warnings.stream(), more.stream()).distinct().toList());
     }
 
     public ReloadResult withUnusableCertificates(List<String> problems) {

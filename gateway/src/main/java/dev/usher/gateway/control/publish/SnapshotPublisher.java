@@ -9,8 +9,11 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.snapshot.SnapshotHolder;
 import java.lang.System.Logger.Level;
+import java.text.MessageFormat;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotPublisher {
 
     private static final System.Logger LOG = System.getLogger(SnapshotPublisher.class.getName());
+    private static final String UNKNOWN_CLUSTERS =
+            "listener {0} has routes to clusters that do not exist, and refuses their traffic: {1}";
+    private static final String MISSING_SERVICES =
+            "routes name services that no Director of cluster {0} has, and answer 503: {1}";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEAVING_INTERVAL = Duration.ofMillis(200);
@@ -90,15 +97,20 @@ public final class SnapshotPublisher {
         }
         if (next.version() != current.version()) {
             snapshots.publish(before -> next);
-            warnIfChanged(
-                    current.unknownClusters(),
-                    next.unknownClusters(),
-                    "listener {0} has routes to clusters that do not exist, and refuses their traffic: {1}");
-            warnIfChanged(
-                    current.missingServices(),
-                    next.missingServices(),
-                    "routes name services that no Director of cluster {0} has, and answer 503: {1}");
+            warnIfChanged(current.unknownClusters(), next.unknownClusters(), UNKNOWN_CLUSTERS);
+            warnIfChanged(current.missingServices(), next.missingServices(), MISSING_SERVICES);
         }
+    }
+
+    /// Names the routes that lead nowhere now.
+    public List<String> routeWarnings() {
+        var current = snapshots.current();
+        var warnings = new ArrayList<String>();
+        current.unknownClusters()
+                .forEach((name, missing) -> warnings.add(MessageFormat.format(UNKNOWN_CLUSTERS, name, missing)));
+        current.missingServices()
+                .forEach((name, missing) -> warnings.add(MessageFormat.format(MISSING_SERVICES, name, missing)));
+        return warnings;
     }
 
     private static void warnIfChanged(Map<?, ?> before, Map<?, ?> now, String format) {

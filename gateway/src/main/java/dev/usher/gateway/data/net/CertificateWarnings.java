@@ -6,11 +6,16 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Says why peers would reject certificates that can be loaded. *Stateless.*
 public final class CertificateWarnings {
+    /// The tag of that kind of subject alternative name.
+    private static final Integer IP_ADDRESS = 7;
+
     private CertificateWarnings() {}
 
     /// The side of a handshake that presents a certificate.
@@ -54,8 +59,8 @@ public final class CertificateWarnings {
                     file
                             + ": no longer has its intermediate, without which peers may reject it (expected: the whole chain, as in fullchain.pem)");
         }
-        var names = renewed.served().names();
-        var lost = before.served().names().stream()
+        var names = namesAndAddresses(renewed);
+        var lost = namesAndAddresses(before).stream()
                 .filter(name -> !names.contains(name) && !names.contains(name.replaceFirst("^[^.]*", "*")))
                 .toList();
         if (!lost.isEmpty()) {
@@ -63,6 +68,19 @@ public final class CertificateWarnings {
                     file + ": no longer names " + lost + ", but " + names + " (expected: all names that peers use)");
         }
         return warnings;
+    }
+
+    private static List<String> namesAndAddresses(CertificateWithKey certificate) {
+        var names = new ArrayList<>(certificate.served().names());
+        try {
+            Stream.ofNullable(certificate.chain().getFirst().getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(alternative -> alternative.getFirst().equals(IP_ADDRESS))
+                    .forEach(alternative -> names.add(alternative.get(1).toString()));
+        } catch (CertificateParsingException _) {
+            // Such a certificate is refused when it is loaded.
+        }
+        return names;
     }
 
     private static boolean allows(X509Certificate certificate, Side side) {

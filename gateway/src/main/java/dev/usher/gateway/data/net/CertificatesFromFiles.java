@@ -27,6 +27,9 @@ public interface CertificatesFromFiles {
         return Map.of();
     }
 
+    /// What the last reload has lost, such as a name; empty at further calls.
+    List<String> takeRenewalWarnings();
+
     /// Loads all files again and uses their certificates for new connections.
     ///
     /// @throws CertificateLoadException with all problems; the certificates that they concern stay as they were

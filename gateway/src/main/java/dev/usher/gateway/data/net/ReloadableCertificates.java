@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
 
     private final ListenerTlsSettings options;
     private final InstantSource clock;
+    private final AtomicReference<List<String>> renewalWarnings = new AtomicReference<>(List.of());
     private final String listener;
     private final TicketSecrets secrets;
     private volatile @Nullable CertificatesByServerName current;
@@ -103,6 +105,11 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
     }
 
     @Override
+    public List<String> takeRenewalWarnings() {
+        return renewalWarnings.getAndSet(List.of());
+    }
+
+    @Override
     public synchronized void reload() throws CertificateLoadException {
         List<ValidCertificates.Refusal> refusals;
         try {
@@ -133,7 +140,12 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         use(next.without(refusals, previous.files(), now));
         previous.release();
         var renewed = loaded().files().certificates().iterator();
-        previous.files().certificates().forEach(each -> warn(CertificateWarnings.ofRenewal(each, renewed.next())));
+        var warnings = new ArrayList<String>();
+        previous.files()
+                .certificates()
+                .forEach(each -> warnings.addAll(CertificateWarnings.ofRenewal(each, renewed.next())));
+        warn(warnings);
+        renewalWarnings.set(warnings);
         return refusals;
     }
 

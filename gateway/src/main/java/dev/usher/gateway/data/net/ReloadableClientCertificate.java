@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class ReloadableClientCertificate extends X509ExtendedKeyManager im
 
     private final CertificateFileSettings settings;
     private final InstantSource clock;
+    private final AtomicReference<List<String>> renewalWarnings = new AtomicReference<>(List.of());
     private volatile LoadedCertificate current;
     private volatile LoadedCertificate previous;
     private int reloads;
@@ -70,12 +72,19 @@ public final class ReloadableClientCertificate extends X509ExtendedKeyManager im
     }
 
     @Override
+    public List<String> takeRenewalWarnings() {
+        return renewalWarnings.getAndSet(List.of());
+    }
+
+    @Override
     public synchronized void reload() throws CertificateLoadException {
         var now = clock.instant();
         var next = CertificateWithKey.load(settings, now);
         CertificateLoadException.throwIfAny(
                 ValidCertificates.among(uses(), now).refusals(List.of(next.use(true)), now));
-        ReloadableCertificates.warn(CertificateWarnings.ofRenewal(current.certificate, next));
+        var warnings = CertificateWarnings.ofRenewal(current.certificate, next);
+        ReloadableCertificates.warn(warnings);
+        renewalWarnings.set(warnings);
         reloads++;
         previous = current;
         current = new LoadedCertificate("client-" + reloads, next);
