@@ -122,9 +122,12 @@ public final class DirectorHolds implements SidecarDrainTargets {
 
     /// Ends an operator's drain; holds for other reasons stay. It is saved like a drain.
     public CompletableFuture<Outcome> undrain(ChangeAuthor author, DirectorName director) {
-        return store == null
-                ? withoutSaving(states.release(director, HoldReason.OPERATOR))
-                : submit(author, director, null);
+        if (store != null) {
+            return submit(author, director, null);
+        }
+        synchronized (drainsWithoutStore) {
+            return withoutSaving(states.release(director, HoldReason.OPERATOR));
+        }
     }
 
     /// Called whenever the clusters were replaced, as after each change of the store.
@@ -165,17 +168,19 @@ public final class DirectorHolds implements SidecarDrainTargets {
             return;
         }
         synchronized (drainsWithoutStore) {
-            inherited.keySet().stream()
-                    .filter(director -> !deadlinesEpochMillis.containsKey(director))
-                    .forEach(director -> states.release(director, HoldReason.OPERATOR));
-            deadlinesEpochMillis.forEach((director, until) -> {
+            var known = new HashMap<>(deadlinesEpochMillis);
+            known.keySet().removeIf(this::isUnknown);
+            var drains = new HashMap<>(states.operatorDrains());
+            drains.keySet().removeIf(director -> inherited.containsKey(director) && !known.containsKey(director));
+            known.forEach((director, until) -> {
                 if (!until.equals(inherited.get(director))) {
-                    var left = Duration.ofMillis(until - ticker.epochMillis());
-                    states.hold(director, HoldReason.OPERATOR, left, /* force= */ true, Set.of());
+                    drains.put(director, DrainDeadline.at(until, ticker.epochMillis(), ticker.nanos()));
                 }
             });
-            inherited = deadlinesEpochMillis;
+            states.replaceOperatorDrains(drains, stored);
+            inherited = known;
         }
+        states.notifyListeners();
     }
 
     /// The drains in force, also those of Directors that only other gateways have.

@@ -166,6 +166,17 @@ class DirectorTotalsIT {
     }
 
     @Test
+    void aDrainThatBeganAgainDuringTheTakeoverHasItsLaterDeadline() {
+        var holds = new Node("edge b", 5, null, null).holds;
+        long later = time.epochMillis() + 60_000;
+
+        holds.followPredecessor(Map.of(DIRECTOR, time.epochMillis()));
+        holds.followPredecessor(Map.of(DIRECTOR, later));
+
+        assertThat(holds.deadlinesEpochMillis()).containsEntry(DIRECTOR, later);
+    }
+
+    @Test
     void withoutAStoreASuccessorKeepsTheCommandsThatEitherProcessGotDuringTheTakeover() {
         var holds = new Node("edge b", 5, null, null).holds;
         var undrainedThere = ClusterFixtures.director(1);
