@@ -213,8 +213,8 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                 new TroubleWords(
                         Nature.FINAL,
                         "senders to %s {are|were} not on the allow-list, or on the deny list",
-                        "Add their addresses to access.restriction.sources of the cluster, or remove them from"
-                                + " access.deny.");
+                        "Add their addresses to the cluster's access.restriction.sources or sources_file, or remove"
+                                + " them from access.deny or deny_file.");
             case TOKEN_MISSING ->
                 new TroubleWords(
                         Nature.FINAL, "senders to %s {have|had} no token", "Give them a token.", Remedy.WAIVE_TOKENS);
