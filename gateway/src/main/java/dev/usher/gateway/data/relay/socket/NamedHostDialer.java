@@ -2,16 +2,15 @@ package dev.usher.gateway.data.relay.socket;
 
 import dev.usher.foundation.address.AddressRace;
 import dev.usher.foundation.address.HostLookup;
-import dev.usher.foundation.time.Timers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -29,24 +28,28 @@ final class NamedHostDialer implements AddressRace.Dialer<Channel> {
     private final EventLoop eventLoop;
     private final HostLookup host;
     private final int port;
+    private final Duration timeout;
+    private final ConnectTimers timers;
 
-    NamedHostDialer(Bootstrap options, HostLookup host, int port) {
+    NamedHostDialer(Bootstrap options, HostLookup host, int port, Duration timeout) {
         this.options = options.clone().handler(NO_HANDLERS);
         this.eventLoop = (EventLoop) options.config().group();
         this.host = host;
         this.port = port;
+        this.timeout = timeout;
+        this.timers = new ConnectTimers(eventLoop);
     }
 
-    void connect(Duration timeout, Promise<Channel> connected) {
-        var _ = host.firstLookup().thenRunAsync(() -> start(timeout, connected), eventLoop);
+    void connect(Promise<Channel> connected) {
+        var _ = host.firstLookup().thenRunAsync(() -> start(connected), eventLoop);
     }
 
-    private void start(Duration timeout, Promise<Channel> connected) {
+    private void start(Promise<Channel> connected) {
         var address = host.address();
         // From a Device's address, a failure may be that of the route back to it: no reason to move all traffic.
         var attempt = address != null && options.config().localAddress() != null
                 ? open(address)
-                : AddressRace.connect(host, timeout, Timers.on(eventLoop), this);
+                : AddressRace.connect(host, timeout, timers, this);
         var _ = attempt.whenComplete((channel, failure) -> {
             switch (failure) {
                 case null -> connected.setSuccess(channel);
@@ -66,13 +69,16 @@ final class NamedHostDialer implements AddressRace.Dialer<Channel> {
     @Override
     public CompletableFuture<Channel> open(InetAddress address) {
         var attempt = new CompletableFuture<Channel>();
-        eventLoop.execute(() -> options.connect(address, port).addListener((ChannelFuture connecting) -> {
-            if (connecting.isSuccess()) {
-                attempt.complete(connecting.channel());
-            } else {
-                attempt.completeExceptionally(connecting.cause());
-            }
-        }));
+        eventLoop.execute(() -> {
+            var connecting = timers.connect(options, new InetSocketAddress(address, port), timeout);
+            connecting.addListener(_ -> {
+                if (connecting.isSuccess()) {
+                    attempt.complete(connecting.getNow());
+                } else {
+                    attempt.completeExceptionally(connecting.cause());
+                }
+            });
+        });
         return attempt;
     }
 

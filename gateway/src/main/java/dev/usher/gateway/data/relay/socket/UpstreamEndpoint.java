@@ -7,8 +7,6 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -17,10 +15,12 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
@@ -89,8 +89,7 @@ public final class UpstreamEndpoint {
     /// @param done gets null once the connection can be used, or why there is none
     public void open(
             ChannelHandler handler, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
-        var options = withTimeout(timeout)
-                .handler(tls == null ? handler : initializer(handler, protocol, timeout, new byte[0]));
+        var options = newOptions().handler(tls == null ? handler : initializer(handler, protocol, new byte[0]));
         connect(options, timeout, protocol, done);
     }
 
@@ -104,9 +103,9 @@ public final class UpstreamEndpoint {
             @Nullable InetAddress foreignSource,
             Duration timeout,
             Consumer<@Nullable ConnectFailure> done) {
-        var options = withTimeout(timeout)
+        var options = newOptions()
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .handler(initializer(handler, NO_PROTOCOL, timeout, preface));
+                .handler(initializer(handler, NO_PROTOCOL, preface));
         if (foreignSource != null) {
             options.option(EpollChannelOption.IP_TRANSPARENT, true).localAddress(foreignSource, 0);
         }
@@ -117,9 +116,11 @@ public final class UpstreamEndpoint {
     private void connect(
             Bootstrap options, Duration timeout, String protocol, Consumer<@Nullable ConnectFailure> done) {
         if (host instanceof HostLookup.Literal(var addresses)) {
-            ChannelFutureListener report = connected -> onConnected(connected, protocol, done);
-            eventLoop()
-                    .execute(() -> options.connect(addresses.getFirst(), port).addListener(report));
+            eventLoop().execute(() -> {
+                var address = new InetSocketAddress(addresses.getFirst(), port);
+                var connected = new ConnectTimers(eventLoop()).connect(options, address, timeout);
+                connected.addListener(_ -> onConnected(connected, protocol, timeout, done));
+            });
             return;
         }
         Promise<Channel> connected = eventLoop().newPromise();
@@ -128,19 +129,18 @@ public final class UpstreamEndpoint {
                 // Netty completes a connect before it fires channelActive, so the handlers miss no event.
                 connected.getNow().pipeline().addLast(options.config().handler());
                 connections.add(connected.getNow());
-                awaitHandshake(connected.getNow(), protocol, done);
-            } else {
-                done.accept(connectFailure(connected.cause()));
             }
+            onConnected(connected, protocol, timeout, done);
         });
-        new NamedHostDialer(options, host, port).connect(timeout, connected);
+        new NamedHostDialer(options, host, port, timeout).connect(connected);
     }
 
-    private Bootstrap withTimeout(Duration timeout) {
-        return bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()));
+    /// [ConnectTimers] replaces Netty's timeouts.
+    private Bootstrap newOptions() {
+        return bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0);
     }
 
-    private ChannelHandler initializer(ChannelHandler handler, String protocol, Duration timeout, byte[] preface) {
+    private ChannelHandler initializer(ChannelHandler handler, String protocol, byte[] preface) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
@@ -150,7 +150,7 @@ public final class UpstreamEndpoint {
                 }
                 if (tls != null) {
                     var tlsHandler = tls.create(channel.alloc(), protocol);
-                    tlsHandler.setHandshakeTimeoutMillis(timeout.toMillis());
+                    tlsHandler.setHandshakeTimeoutMillis(0);
                     channel.pipeline().addLast(tlsHandler);
                 }
                 channel.pipeline().addLast(handler);
@@ -158,12 +158,10 @@ public final class UpstreamEndpoint {
         };
     }
 
-    private void onConnected(ChannelFuture connected, String protocol, Consumer<@Nullable ConnectFailure> done) {
-        if (!eventLoop().inEventLoop()) {
-            // Not even a channel could be created.
-            eventLoop().execute(() -> onConnected(connected, protocol, done));
-        } else if (connected.isSuccess()) {
-            awaitHandshake(connected.channel(), protocol, done);
+    private static void onConnected(
+            Future<Channel> connected, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
+        if (connected.isSuccess()) {
+            awaitHandshake(connected.getNow(), protocol, timeout, done);
         } else {
             done.accept(connectFailure(connected.cause()));
         }
@@ -177,12 +175,20 @@ public final class UpstreamEndpoint {
                 cause instanceof ConnectTimeoutException);
     }
 
-    private static void awaitHandshake(Channel channel, String protocol, Consumer<@Nullable ConnectFailure> done) {
+    private static void awaitHandshake(
+            Channel channel, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
         var tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
             done.accept(null);
         } else {
-            tls.handshakeFuture().addListener(handshake -> {
+            var limited = new ConnectTimers(channel.eventLoop())
+                    .limit(
+                            channel,
+                            tls.handshakeFuture(),
+                            timeout,
+                            () -> new SslHandshakeTimeoutException(
+                                    "handshake timed out after " + timeout.toMillis() + "ms"));
+            limited.addListener(handshake -> {
                 var failure = handshakeFailure(tls, handshake.cause(), protocol);
                 if (failure != null) {
                     channel.close();

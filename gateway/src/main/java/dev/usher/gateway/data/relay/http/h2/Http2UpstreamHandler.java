@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.relay.http.h2;
 
+import dev.usher.foundation.time.Timers;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
+import dev.usher.gateway.data.relay.socket.ConnectTimers;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,10 +15,8 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Netty handler of an HTTP/2 connection to a Director, which the exchanges of many clients share. *Confined to one
@@ -47,7 +47,7 @@ final class Http2UpstreamHandler extends Http2Connection {
     private final Http2ConnectionPool pool;
     final boolean encrypted;
     private final Duration timeout;
-    private @Nullable ScheduledFuture<?> settingsTimeout;
+    private Timers.@Nullable ScheduledTask settingsTimeout;
     private int nextStreamId = 1;
     private int resets;
     private long lastReadNanos;
@@ -107,9 +107,7 @@ final class Http2UpstreamHandler extends Http2Connection {
                 STREAM_WINDOW,
                 Http2CodecUtil.SETTINGS_MAX_HEADER_LIST_SIZE,
                 HEAD_BYTES_MAX);
-        settingsTimeout = channel()
-                .eventLoop()
-                .schedule(() -> end(Http2ConnectionPool.SETTINGS_LATE), timeout.toNanos(), TimeUnit.NANOSECONDS);
+        settingsTimeout = ConnectTimers.of(channel()).after(timeout, () -> end(Http2ConnectionPool.SETTINGS_LATE));
     }
 
     /// Closes the connection at once.
@@ -203,7 +201,7 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     private void cancelSettingsTimeout() {
         if (settingsTimeout != null) {
-            settingsTimeout.cancel(false);
+            settingsTimeout.cancel();
         }
     }
 

@@ -1,0 +1,127 @@
+package dev.usher.gateway.data.relay.socket;
+
+import dev.usher.foundation.time.Timers;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The timeouts of one connect to a Director. A timeout begins anew if the kernel has an answer that the event loop has
+/// not read yet.
+///
+/// Timers run on time while a fleet's sockets wait to be read, and before those sockets after a pause. Netty's own
+/// timeouts would then fail requests, and eject a Director that has answered at once. *Confined to one event loop.*
+public final class ConnectTimers implements Timers {
+    private static final int TCP_SYN_SENT = 2;
+
+    /// The first number of `SO_MEMINFO`.
+    private static final ChannelOption<Integer> RECEIVE_QUEUE_BYTES = new IntegerUnixChannelOption("SO_MEMINFO", 1, 55);
+
+    private final EventLoop eventLoop;
+    private final Timers timers;
+
+    /// A host name can have an attempt for each of its addresses.
+    private final List<Channel> waiting = new ArrayList<>(1);
+
+    ConnectTimers(EventLoop eventLoop) {
+        this.eventLoop = eventLoop;
+        this.timers = Timers.on(eventLoop);
+    }
+
+    /// For an answer on a connection that is open.
+    public static Timers of(Channel channel) {
+        var timers = new ConnectTimers(channel.eventLoop());
+        timers.waiting.add(channel);
+        return timers;
+    }
+
+    /// @param options must have Netty's timeout turned off
+    Future<Channel> connect(Bootstrap options, InetSocketAddress address, Duration timeout) {
+        var connecting = options.connect(address);
+        return limit(
+                connecting.channel(),
+                connecting,
+                timeout,
+                () -> new ConnectTimeoutException(
+                        "connection timed out after " + timeout.toMillis() + " ms: " + address));
+    }
+
+    /// Ends as `step` does, or fails with `timedOut` and closes the channel.
+    Future<Channel> limit(Channel channel, Future<?> step, Duration timeout, Supplier<Exception> timedOut) {
+        Promise<Channel> result = eventLoop.newPromise();
+        waiting.add(channel);
+        var deadline = after(timeout, () -> {
+            if (result.tryFailure(timedOut.get())) {
+                channel.close();
+            }
+        });
+        result.addListener(_ -> {
+            waiting.remove(channel);
+            deadline.cancel();
+        });
+        step.addListener(_ -> {
+            if (step.isSuccess()) {
+                result.trySuccess(channel);
+            } else {
+                result.tryFailure(step.cause());
+            }
+        });
+        return result;
+    }
+
+    /// A task without a delay is no timeout, and may come from any thread.
+    @Override
+    public ScheduledTask after(Duration delay, Runnable task) {
+        return delay.isZero() ? timers.after(delay, task) : new Timeout(delay, task);
+    }
+
+    @Override
+    public ScheduledTask every(Duration period, Runnable task) {
+        return timers.every(period, task);
+    }
+
+    /// Without epoll, each turn reads all sockets that are ready.
+    private static boolean hasUnreadAnswer(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
+            return false;
+        }
+        return socket.isActive()
+                ? socket.config().getOption(RECEIVE_QUEUE_BYTES) > 0
+                : socket.tcpInfo().state() != TCP_SYN_SENT;
+    }
+
+    private final class Timeout implements ScheduledTask {
+        private final Duration delay;
+        private final Runnable task;
+        private ScheduledTask timer;
+
+        Timeout(Duration delay, Runnable task) {
+            this.delay = delay;
+            this.task = task;
+            this.timer = timers.after(delay, this::expire);
+        }
+
+        private void expire() {
+            if (waiting.stream().anyMatch(ConnectTimers::hasUnreadAnswer)) {
+                timer = timers.after(delay, this::expire);
+            } else {
+                task.run();
+            }
+        }
+
+        @Override
+        public void cancel() {
+            timer.cancel();
+        }
+    }
+}
