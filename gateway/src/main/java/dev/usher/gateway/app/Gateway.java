@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One running gateway. Its constructor deploys the verticles and starts all other parts, each beside its stop. They
 /// stop in reverse order, also when the start fails half-way.
+/// *Thread-safe: what changes is volatile, and reloads are synchronized.*
 final class Gateway {
 
     private static final System.Logger LOG = System.getLogger(Gateway.class.getName());

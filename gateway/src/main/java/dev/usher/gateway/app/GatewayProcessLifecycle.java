@@ -93,6 +93,8 @@ final class GatewayProcessLifecycle {
             }
             handover.report(gateway.lostSinceLastScrape());
             code = takingOver ? BaseCommand.FAILED : 0;
+        } catch (RuntimeException bug) {
+            System.getLogger(Gateway.class.getName()).log(System.Logger.Level.ERROR, "the shutdown has failed", bug);
         } finally {
             ProcessOutput.halt(code);
         }

@@ -3,6 +3,7 @@ package dev.usher.gateway.app;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The parts that a [Gateway] has started, which it stops in reverse order. *Confined to one thread at a time.*
@@ -31,18 +32,25 @@ final class StartedParts {
         return part == null ? null : add(part, stop, abort);
     }
 
+    /// @throws IllegalStateException if a part has failed to stop; the others have stopped all the same
     void stop() {
-        while (!parts.isEmpty()) {
-            parts.pop().stop.run();
+        var failure = new IllegalStateException("a part of the gateway did not stop in order");
+        runAll(Part::stop, failure);
+        if (failure.getSuppressed().length > 0) {
+            throw failure;
         }
     }
 
     /// @param failure why the start has failed; no later problem hides it
     void abort(Exception failure) {
+        runAll(Part::abort, failure);
+    }
+
+    private void runAll(Function<Part, Runnable> action, Exception failure) {
         while (!parts.isEmpty()) {
             try {
-                parts.pop().abort.run();
-            } catch (RuntimeException problem) {
+                action.apply(parts.pop()).run();
+            } catch (Exception problem) { // Vert.x throws the failure of a future without declaring it.
                 failure.addSuppressed(problem);
             }
         }
