@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// It knows named imports and exports without cycles, and refuses other forms. Importers get the value that an export
 /// has at the end of its module. It does not parse JavaScript: in a string or comment, `import` and `export` must not
-/// stand where a statement could begin.
+/// stand where a statement could begin, and no line of a string may begin like a comment.
 final class ScriptBundler {
 
     private static final String STATEMENT_START = "(?m)(?:^|(?<=[;}]))";
@@ -32,9 +32,9 @@ final class ScriptBundler {
 
     private static final Pattern NAME = Pattern.compile("([\\w$]+)(?:\\s+as\\s+([\\w$]+))?");
 
-    /// Source maps, and JSDoc comments other than licences. Their types may contain `import(`.
+    /// Comments that begin a line, other than licences. The types in JSDoc may contain `import(`.
     private static final Pattern LEFT_OUT =
-            Pattern.compile("(?m)^//# sourceMappingURL=.*|^ */\\*\\*(?![\\s*]*@license)(?s:.*?)\\*/");
+            Pattern.compile("(?m)^ *(?://.*|/\\*\\*(?![\\s*]*@license)(?s:.*?)\\*/)\\n?");
 
     private final Map<String, String> texts;
     private final Map<String, Set<String>> exportsByPath = new HashMap<>();
@@ -77,7 +77,7 @@ final class ScriptBundler {
         }
 
         var returned = exports.entrySet().stream()
-                .map(export -> export.getKey() + ": " + export.getValue())
+                .map(export -> property(export.getKey(), export.getValue()))
                 .collect(Collectors.joining(", "));
         script.append("\n%s = (function () {\n%s\nreturn { %s };\n})();\n".formatted(reference(path), body, returned));
         exportsByPath.put(path, exports.keySet());
@@ -92,21 +92,27 @@ final class ScriptBundler {
             return "";
         }
 
-        var source = statement.group("source");
-        var constants = new StringBuilder();
+        var relative = statement.group("source");
+        var source =
+                relative == null ? null : URI.create(path).resolve(relative).toString();
+        var constants = new ArrayList<String>();
         for (var match : NAME.matcher(statement.group("names")).results().toList()) {
             var name = match.group(1);
             var alias = match.group(2) == null ? name : match.group(2);
-            var value = source == null
-                    ? name
-                    : imported(name, URI.create(path).resolve(source).toString());
+            var value = source == null ? name : imported(name, source);
             if (statement.group("keyword").equals("export")) {
                 exports.put(alias, value);
             } else {
-                constants.append("const " + alias + " = " + value + ";");
+                constants.add(property(name, alias));
             }
         }
-        return constants.toString();
+        return source == null || constants.isEmpty()
+                ? ""
+                : "const { " + String.join(", ", constants) + " } = " + reference(source) + ";";
+    }
+
+    private static String property(String name, String value) {
+        return name.equals(value) ? name : name + ": " + value;
     }
 
     private String imported(String name, String source) {

@@ -22,27 +22,27 @@ class ScriptBundlerTest {
                 const $modules = {};
                 $modules['/minified.js'] = (function () {
                   const $=1;class b{}
-                  return { one: $, b: b };
+                  return { one: $, b };
                 })();
                 $modules['/views/a.js'] = (function () {
                   async function run() {}
-                  return { one: $modules['/minified.js'].one, run: run };
+                  return { one: $modules['/minified.js'].one, run };
                 })();
                 $modules['/main.js'] = (function () {
-                  const run = $modules['/views/a.js'].run;
-                  const first = $modules['/views/a.js'].one;
+                  const { run, one: first } = $modules['/views/a.js'];
                   run(first);
                   return { };
                 })();""");
     }
 
     @Test
-    void typesAreLeftOutAndLicencesStay() {
-        var text = "/**\n * @license BSD\n */\n/** @type {import('./a.js').A} */\nlet a;\n/** Other. */";
+    void commentsAreLeftOutAndLicencesStay() {
+        var text =
+                "/**\n * @license BSD\n */\n/** @type {import('./a.js').A} */\n  // Why.\nlet a = 'http://a';\n/** Other. */";
 
         assertThat(ScriptBundler.bundle("/main.js", Map.of("/main.js", text)))
-                .contains("@license BSD", "let a;")
-                .doesNotContain("@type");
+                .contains("@license BSD", "let a = 'http://a';")
+                .doesNotContain("@type", "Why");
     }
 
     @ParameterizedTest
