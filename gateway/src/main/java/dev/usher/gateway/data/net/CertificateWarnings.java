@@ -6,7 +6,9 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 public final class CertificateWarnings {
     /// The tag of that kind of subject alternative name.
     private static final Integer IP_ADDRESS = 7;
+
+    private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
 
     private CertificateWarnings() {}
 
@@ -50,7 +54,7 @@ public final class CertificateWarnings {
         return warnings;
     }
 
-    /// What `renewed` lacks of the certificate that it replaces. Either may be meant, so neither stops the renewal.
+    /// What `renewed` lacks of the certificate that it replaces. Each may be meant, so none stops the renewal.
     static List<String> ofRenewal(CertificateWithKey before, CertificateWithKey renewed) {
         var warnings = new ArrayList<String>();
         var file = renewed.served().file();
@@ -58,6 +62,11 @@ public final class CertificateWarnings {
             warnings.add(
                     file
                             + ": no longer has its intermediate, without which peers may reject it (expected: the whole chain, as in fullchain.pem)");
+        }
+        if (Collections.disjoint(issuers(before), issuers(renewed))) {
+            warnings.add(file + ": from another authority, "
+                    + renewed.chain().getLast().getIssuerX500Principal()
+                    + ", than the one before (expected: an authority that all peers trust)");
         }
         var names = namesAndAddresses(renewed);
         var lost = namesAndAddresses(before).stream()
@@ -68,6 +77,14 @@ public final class CertificateWarnings {
                     file + ": no longer names " + lost + ", but " + names + " (expected: all names that peers use)");
         }
         return warnings;
+    }
+
+    /// With the identifier of each issuer's key, as two authorities can have one name.
+    private static List<String> issuers(CertificateWithKey certificate) {
+        return certificate.chain().stream()
+                .map(each -> each.getIssuerX500Principal()
+                        + Arrays.toString(each.getExtensionValue(AUTHORITY_KEY_IDENTIFIER)))
+                .toList();
     }
 
     private static List<String> namesAndAddresses(CertificateWithKey certificate) {

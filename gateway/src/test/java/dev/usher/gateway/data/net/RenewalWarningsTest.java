@@ -31,7 +31,35 @@ class RenewalWarningsTest {
             certificates.reload();
 
             assertThat(warnings.lines().toString())
-                    .contains("no longer has its intermediate", "no longer names [b.example.org]");
+                    .contains("no longer has its intermediate", "no longer names [b.example.org]")
+                    .doesNotContain("another authority");
         }
+    }
+
+    @Test
+    void aRenewalIsToldOfAnotherRootButNotOfAnotherIntermediate(@TempDir Path folder) throws Exception {
+        var root = new TestCertificates();
+        var first = issueBelow(root, "R10", folder);
+        var settings = new ListenerTlsSettings(
+                List.of(new CertificateFileSettings(first.certificate(), first.key())),
+                ListenerTlsSettings.MinVersion.TLS_1_2);
+        try (var certificates = ReloadableCertificates.open(settings, InstantSource.system());
+                var warnings = CapturedWarnings.about(folder.toString(), ReloadableCertificates.class.getName())) {
+            issueBelow(root, "R11", folder);
+            certificates.reload();
+            assertThat(warnings.lines()).isEmpty();
+
+            issueBelow(new TestCertificates("Other Root", root, TestCertificates.NOT_AFTER), "R12", folder);
+            certificates.reload();
+
+            assertThat(warnings.lines().toString()).contains("from another authority, CN=Other Root");
+        }
+    }
+
+    private static TestCertificates.IssuedCertificate issueBelow(TestCertificates root, String name, Path folder) {
+        var issuer = new TestCertificates(name, root, TestCertificates.NOT_AFTER);
+        var issued = issuer.issue(folder, "gateway", "a.example.com");
+        TestCertificates.write(issued.certificate(), TestCertificates.pem(issued.leaf()) + issuer.caPem());
+        return issued;
     }
 }
