@@ -3,11 +3,9 @@ package dev.usher.gateway.data.relay.socket;
 import dev.usher.foundation.time.Timers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.net.InetSocketAddress;
@@ -22,11 +20,6 @@ import java.util.function.Supplier;
 /// Timers run on time while a fleet's sockets wait to be read, and before those sockets after a pause. Netty's own
 /// timeouts would then fail requests, and eject a Director that has answered at once. *Confined to one event loop.*
 public final class ConnectTimers implements Timers {
-    private static final int TCP_SYN_SENT = 2;
-
-    /// The first number of `SO_MEMINFO`.
-    private static final ChannelOption<Integer> RECEIVE_QUEUE_BYTES = new IntegerUnixChannelOption("SO_MEMINFO", 1, 55);
-
     private final EventLoop eventLoop;
     private final Timers timers;
 
@@ -92,12 +85,7 @@ public final class ConnectTimers implements Timers {
 
     /// Without epoll, each turn reads all sockets that are ready.
     private static boolean hasUnreadAnswer(Channel channel) {
-        if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
-            return false;
-        }
-        return socket.isActive()
-                ? socket.config().getOption(RECEIVE_QUEUE_BYTES) > 0
-                : socket.tcpInfo().state() != TCP_SYN_SENT;
+        return channel instanceof EpollSocketChannel socket && socket.isOpen() && SocketReadiness.hasEvent(socket);
     }
 
     private final class Timeout implements ScheduledTask {

@@ -18,6 +18,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
@@ -121,6 +122,17 @@ class LateEventLoopIT {
                 .isCompletedWithValue(Optional.of(new ConnectFailure(
                         RejectionCause.DIRECTOR_TLS_FAILED, "TLS: handshake timed out after 2000ms", true)));
         assertThat(director.getInputStream().readAllBytes()).isNotEmpty();
+    }
+
+    /// The kernel also holds back bytes that follow a lost packet, as on a path that drops all large packets.
+    @Test
+    void bytesThatCannotBeReadAreNoAnswer() throws IOException {
+        bootstrap.option(new IntegerUnixChannelOption("SO_RCVLOWAT", 1, 18), 100);
+        connectWithTls().getOutputStream().write(22);
+
+        passTheTimeout();
+
+        assertThat(outcome.join()).map(ConnectFailure::kind).contains(ConnectFailure.Kind.TIMED_OUT);
     }
 
     @Test
