@@ -117,7 +117,8 @@ class OneLineStartIT {
         var choice = "--url http://127.0.0.1:" + adminPort;
 
         assertThat(gateway.output()).doesNotContainIgnoringCase("warn");
-        assertThat(run(OWNER, "get directors", 2)).contains("Which one?", choice, "process " + other.pid());
+        assertThat(run(OWNER, "get directors", 2))
+                .contains("Which one?", choice, "process " + other.pid(), "its own admin.address");
         assertThat(run(OWNER, "undrain 127.0.0.1:1 " + choice, 0)).contains("takes requests again");
 
         var hash = Argon2.hash("secret", new PasswordHash.Cost(8, 1, 1), new Random(1))

@@ -373,6 +373,12 @@ class UsherTest {
         assertThat(chain.getFirst().getSubjectAlternativeNames()).hasToString("[[2, a.example], [7, 10.0.0.1]]");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("edge.key"))))
                 .isEqualTo("rw-------");
+
+        assertThat(usher("certificate", "authority", dir)).isOne();
+        assertThat(err.toString()).contains("ca.crt: exists").doesNotContain("renew");
+        assertThat(usher("certificate", "server", "edge", "--host", "a.example", dir))
+                .isOne();
+        assertThat(err.toString()).contains("edge.crt: exists", "To renew it, choose another NAME");
     }
 
     @ParameterizedTest

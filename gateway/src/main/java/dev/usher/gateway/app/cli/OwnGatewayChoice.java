@@ -36,7 +36,8 @@ final class OwnGatewayChoice {
             found.forEach(each ->
                     command.note((each.url().isEmpty() ? "" : "  --url " + each.url()) + "  " + each.description()));
             throw command.wrongUsage("--url: " + (url.isEmpty() ? "missing" : url)
-                    + " (expected: the address of exactly one of these, here or in USHER_ADMIN_URL)");
+                    + " (expected: the address of exactly one of these, here or in USHER_ADMIN_URL;"
+                    + " each gateway needs its own admin.address for that)");
         }
         var gateway = found.getFirst();
         if (gateway.url().isEmpty()) {

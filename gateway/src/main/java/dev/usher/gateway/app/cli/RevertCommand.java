@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import static dev.usher.gateway.app.client.ControlCharacterEscaper.escapeLine;
 
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.client.AdminApiClient;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -10,14 +11,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /// `usher revert ENTRY`: shows what taking an update back would change, asks, and takes it back.
 @Command(name = "revert", description = "Takes back an update of a cluster, a token or a Device.")
 final class RevertCommand extends ApiCommand {
 
-    @Parameters(paramLabel = "ENTRY", description = "Its ID in usher get activity.")
+    @Parameters(paramLabel = "ENTRY", converter = EntryConverter.class, description = "Its ID in usher get activity.")
     private long entry;
 
     @Option(names = "--dry-run", description = "Only shows the difference, and whom it would lock out.")
@@ -44,6 +47,18 @@ final class RevertCommand extends ApiCommand {
         return print(
                 apiClient().post(path),
                 revert -> (confirmed ? describe(revert) : "") + "entry " + entry + " reverted\n");
+    }
+
+    static final class EntryConverter implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String typed) {
+            try {
+                return Long.valueOf(TypedText.strip(typed));
+            } catch (NumberFormatException _) {
+                throw new TypeConversionException(
+                        typed + " (expected: a number from the column ID of usher get activity)");
+            }
+        }
     }
 
     private static String describe(JsonObject revert) {

@@ -58,12 +58,17 @@ public final class CertificateCommand extends BaseCommand.Group {
                     Instant.ofEpochMilli(context().ticker().epochMillis()), Duration.ofDays(days), new SecureRandom());
         }
 
+        String adviceOnExistingFile() {
+            return "";
+        }
+
         final int write(String name, KeyAndChain generated) throws IOException {
             var certificate = folder.resolve(name + ".crt");
             var key = folder.resolve(name + ".key");
             for (var file : List.of(certificate, key)) {
                 if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                    throw new IOException(file + ": exists (expected: a new file; nothing was written)");
+                    throw new IOException(
+                            file + ": exists (expected: a new file; nothing was written)" + adviceOnExistingFile());
                 }
             }
             try {
@@ -120,6 +125,11 @@ public final class CertificateCommand extends BaseCommand.Group {
         @Override
         public Integer call() throws GeneralSecurityException, IOException {
             return write(name, validity().generator().server(name, hosts, readAuthority()));
+        }
+
+        @Override
+        String adviceOnExistingFile() {
+            return ". To renew it, choose another NAME, and move the two new files over the old ones.";
         }
 
         private KeyAndChain readAuthority() throws IOException {

@@ -66,6 +66,8 @@ class RevertCommandIT extends CommandFixture {
         assertThat(export()).containsSubsequence("port: 9000", "10.0.0.1", "10.0.0.2", "10.0.0.3");
         assertThat(revert(second).failed(1)).contains("retry.budget_percent changed since");
         assertThat(revert(999).failed(1)).contains("entry_not_found");
+        assertThat(run("revert 2027-01-03T08:51:10Z").failed(2))
+                .contains("2027-01-03T08:51:10Z (expected: a number from the column ID of usher get activity)");
     }
 
     @Test
