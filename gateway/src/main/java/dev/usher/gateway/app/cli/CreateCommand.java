@@ -142,8 +142,10 @@ final class CreateCommand {
         @Option(
                 names = "--health-service",
                 paramLabel = "SERVICE",
-                description = "The service whose health is checked. Default: http. In a pool of HOST:PORT"
-                        + " entries it names their service.")
+                description =
+                        "The service whose health is checked. Default: http, if there is one. In a pool of HOST:PORT"
+                                + " entries it names their service, which otherwise has the name that the routes give it, or"
+                                + " default.")
         private @Nullable String healthService;
 
         @Option(

@@ -41,10 +41,15 @@ public final class LockoutPrinter {
         return text.toString();
     }
 
+    static boolean refusesSomebody(JsonObject dryRun) {
+        var lockout = dryRun.getJsonObject(FIELD);
+        return lockout != null && lockout.getLong("count") > 0;
+    }
+
     /// Whether the change would refuse a sender, or might.
     static boolean needsAttention(JsonObject dryRun) {
         var lockout = dryRun.getJsonObject(FIELD);
-        return lockout != null && (lockout.getLong("count") > 0 || !lockout.getBoolean("complete"));
+        return refusesSomebody(dryRun) || (lockout != null && !lockout.getBoolean("complete"));
     }
 
     private static List<@Nullable Object> cells(JsonObject sender) {

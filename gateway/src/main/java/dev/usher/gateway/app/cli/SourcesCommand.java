@@ -34,6 +34,7 @@ final class SourcesCommand extends BaseCommand.Group {
         private static final int ATTEMPTS_MAX = 200;
 
         private static final int SHOWN_MAX = 20;
+        private static final String DRY_RUN = "?dry_run=true";
 
         @Parameters(index = "0", paramLabel = "CLUSTER", converter = NameConverter.class, description = "Its name.")
         String cluster = "";
@@ -61,6 +62,11 @@ final class SourcesCommand extends BaseCommand.Group {
 
         /// The sources that the list shall have, perhaps with duplicates.
         abstract Stream<IpRange> after(List<IpRange> before, List<IpRange> given) throws IOException;
+
+        /// Whether senders may be left out by accident, so that the command asks before it refuses one.
+        boolean asks() {
+            return false;
+        }
 
         final String listName() {
             return "the " + (deny ? "deny list" : "allow-list") + " of " + cluster;
@@ -117,23 +123,37 @@ final class SourcesCommand extends BaseCommand.Group {
             var texts = after.stream().map(IpRange::text).toList();
             var access =
                     deny ? JsonObject.of("deny", texts) : JsonObject.of("restriction", JsonObject.of("sources", texts));
-            var changed = apiClient()
-                    .send(
-                            "PATCH",
-                            path + (dryRun ? "?dry_run=true" : ""),
-                            JsonObject.of("access", access),
-                            current.getLong("revision"));
-            AdminApiClient.objects(changed, "warnings")
+            var body = JsonObject.of("access", access);
+            var revision = current.getLong("revision");
+            var difference = signed("-", without(before, after)) + signed("+", without(after, before));
+            var line = difference.isEmpty()
+                    ? listName() + " is unchanged\n"
+                    : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
+            if (!dryRun && asks() && !without(before, after).isEmpty()) {
+                confirm(line, apiClient().send("PATCH", path + DRY_RUN, body, revision));
+            }
+            var changed = apiClient().send("PATCH", path + (dryRun ? DRY_RUN : ""), body, revision);
+            AdminApiClient.objects(changed, "warnings").stream()
+                    .filter(warning -> warning.getString("pointer", "").startsWith("/access"))
                     .forEach(warning -> note("warning: " + warning.getString("detail")));
             noteStillCovered(without(given, after), after, listName());
             if (!deny) {
                 noteStillCovered(without(after, before), listOf(current, true), "the deny list");
             }
-            var difference = signed("-", without(before, after)) + signed("+", without(after, before));
-            var line = difference.isEmpty()
-                    ? listName() + " is unchanged\n"
-                    : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
             return print(changed, _ -> line + LockoutPrinter.format(changed));
+        }
+
+        private void confirm(String difference, JsonObject preview) throws IOException {
+            if (LockoutPrinter.needsAttention(preview)) {
+                (difference + LockoutPrinter.format(preview)).lines().forEach(this::note);
+            }
+            if (LockoutPrinter.refusesSomebody(preview)
+                    && !context()
+                            .terminal()
+                            .ask("Replace " + listName() + "? [y/N] ")
+                            .matches("(?i)y|yes")) {
+                throw new IOException("Nothing was changed (expected: the answer y, or --yes).");
+            }
         }
 
         private static List<IpRange> listOf(JsonObject current, boolean deny) {
@@ -195,8 +215,18 @@ final class SourcesCommand extends BaseCommand.Group {
         }
     }
 
-    @Command(name = "set", description = "Replaces a list.")
+    @Command(name = "set", description = "Replaces a list. Asks first if the new allow-list would refuse a sender.")
     static final class Replace extends Change {
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Does not ask, and does not wait for the preview.")
+        private boolean confirmed;
+
+        @Override
+        boolean asks() {
+            return !deny && !confirmed;
+        }
+
         @Override
         Stream<IpRange> after(List<IpRange> before, List<IpRange> given) {
             return given.stream();

@@ -17,10 +17,14 @@ import java.util.Random;
 /// What an `usher` command has printed. It runs in this process.
 record CommandResult(int code, String out, String err) {
     static CommandResult of(Map<String, String> environment, String... arguments) {
+        return answering("", environment, arguments);
+    }
+
+    static CommandResult answering(String input, Map<String, String> environment, String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
         var terminal =
-                new Terminal(new BufferedReader(Reader.nullReader()), new PrintWriter(out), new PrintWriter(err), null);
+                new Terminal(new BufferedReader(Reader.of(input)), new PrintWriter(out), new PrintWriter(err), null);
         var time = new FakeTicker();
         int code = Usher.execute(
                 new CommandEnvironment(terminal, environment, time, time::advance, ZoneOffset.UTC, new Random(7)),

@@ -212,6 +212,44 @@ class LockoutPreviewIT {
     }
 
     @Test
+    void replacingAnAllowListAsksOnlyIfThatWouldRefuseASender() {
+        var environment = gateway.commandEnvironment();
+        var narrow = "sources set stored 127.2.0.0/24";
+        var whole = narrow + " 127.2.1.0/24";
+        var agent = new SampleAgent("127.2.1.1", agents, "/stored", "");
+
+        var unanswered = CommandResult.of(environment, narrow.split(" ", -1));
+        assertThat(unanswered.outWithCode(1)).isEmpty();
+        assertThat(unanswered.err())
+                .containsSubsequence("-127.2.1.0/24", "would refuse", "127.2.1.1", "[y/N]", "Nothing was changed");
+        assertThat(gateway.adminApi().get(STORED).body()).contains("127.2.1.0/24");
+
+        for (var command : List.of(narrow, narrow + " --yes")) {
+            var input = command.equals(narrow) ? "y\n" : "";
+            var applied = CommandResult.answering(input, environment, command.split(" ", -1));
+            var restored = CommandResult.of(environment, whole.split(" ", -1));
+            agent.awaitServed();
+
+            assertThat(applied.outWithCode(0)).isEqualTo("~ cluster stored: sources: -127.2.1.0/24\n");
+            assertThat(restored.outWithCode(0)).isEqualTo("~ cluster stored: sources: +127.2.1.0/24\n");
+            assertThat(restored.err()).doesNotContain("[y/N]");
+        }
+    }
+
+    @Test
+    void aChangeOfSourcesWarnsOnlyOfAccess() throws IOException {
+        var environment = gateway.commandEnvironment();
+        var created = manifest(
+                "apply",
+                "clusters: [{name: other, type: pool, directors: [{name: d-4, address: 127.0.0.1, services: {http: 1}}]}]");
+        var changed = CommandResult.of(environment, "sources set other 127.4.0.1".split(" ", -1));
+        CommandResult.of(environment, "delete pool other --yes".split(" ", -1)).outWithCode(0);
+
+        assertThat(created.err()).contains("cannot serve the senders");
+        assertThat(changed.err()).contains("enabled").doesNotContain("cannot serve the senders");
+    }
+
+    @Test
     void aRevertNamesWhomTheChangeHasAdmitted() {
         var api = gateway.adminApi();
         var environment = gateway.commandEnvironment();
