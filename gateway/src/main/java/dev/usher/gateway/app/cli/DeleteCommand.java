@@ -1,9 +1,12 @@
 package dev.usher.gateway.app.cli;
 
+import dev.usher.gateway.app.client.ControlCharacterEscaper;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,12 +63,20 @@ final class DeleteCommand extends NamedObjectsCommand {
         return 0;
     }
 
+    private static String lastUse(List<JsonObject> tokens) {
+        return tokens.stream()
+                .flatMap(token -> Stream.ofNullable(token.getString("last_used_at")))
+                .max(Comparator.naturalOrder())
+                .map(time -> "Last use: " + ControlCharacterEscaper.escapeLine(time) + ". ")
+                .orElse("");
+    }
+
     private String question(List<JsonObject> objects) throws IOException {
         var consequence = switch (kind) {
             case CLUSTER ->
                 "Its traffic and its tokens end; "
                         + ClusterFormat.ofAll(objects).afterDeletion() + ". ";
-            case TOKEN -> "Agents that use it are disconnected. ";
+            case TOKEN -> "Agents that use it are disconnected. " + lastUse(objects);
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "

@@ -115,6 +115,25 @@ class TokenLifeIT extends CommandFixture {
     }
 
     @Test
+    void theQuestionBeforeARevocationTellsTheLastUse() {
+        run(IMPORT, LINE).ok();
+        assertThat(run("delete token hec", "n\n").failed(1)).doesNotContain("Last use");
+
+        var used = token("hec").getInstant("created_at");
+        var id = token("hec").getString("id");
+        estate.storeDependencies()
+                .store()
+                .writeInternalState(state -> {
+                    state.recordTokenUses(Map.of(id, used.toEpochMilli()));
+                    return id;
+                })
+                .join();
+
+        assertThat(run("delete token hec", "n\n").failed(1))
+                .contains("Last use: " + token("hec").getString("last_used_at") + ". [y/N]");
+    }
+
+    @Test
     void aRevocationNamesThePredecessorsThatStillWork() {
         run(IMPORT, LINE).ok();
         var first = token("hec").getString("id");
