@@ -41,6 +41,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,7 @@ final class Gateway {
     private final IncidentLog incidents;
     private final MetricRegistry metrics = new MetricRegistry();
     private final StartedParts parts;
+    private final Ticker ticker;
 
     /// What a gateway is started with.
     ///
@@ -110,6 +112,7 @@ final class Gateway {
     private Gateway(StartOptions options, Ticker ticker, StartedParts parts) throws CertificateLoadException {
         this.configuration = options.configuration();
         this.parts = parts;
+        this.ticker = ticker;
         var sockets = options.startupSockets().sockets();
 
         // 1. What the others use.
@@ -336,7 +339,7 @@ final class Gateway {
 
     /// @param file the one that this gateway runs with
     ReloadPreview reloadPreview(Path file) {
-        return new ReloadPreview(file, configuration, control.lockouts);
+        return new ReloadPreview(file, configuration, control.lockouts, Instant.ofEpochMilli(ticker.epochMillis()));
     }
 
     private String scrape() {

@@ -92,6 +92,36 @@ class CertificateRenewalIT {
     }
 
     @Test
+    void aDryRunComparesOtherFilesWithTheCertificatesInUse() throws IOException {
+        try (var gateway = start()) {
+            awaitCommandSocket(gateway);
+            root.issue(folder, "good", "localhost");
+            var wrong = new TestCertificates("Other Root", root, TestCertificates.NOT_AFTER)
+                    .issue(folder, "wrong", "another.example");
+            TestCertificates.write(wrong.certificate(), TestCertificates.pem(wrong.leaf()));
+
+            assertThat(previewWarnings("good.crt", "good.key")).doesNotContain("good.");
+            assertThat(previewWarnings("good.crt", "wrong.key")).contains("wrong.key");
+            assertThat(previewWarnings("wrong.crt", "wrong.key"))
+                    .containsOnlyOnce("no longer names [localhost]")
+                    .contains("from another authority");
+            assertThat(served()).containsOnly(valid.leaf());
+
+            edit("server.crt, key_file: server.key}]", "wrong.crt, key_file: wrong.key}]");
+            gateway.process().awaitOutput("no longer names [localhost]");
+        }
+    }
+
+    private String previewWarnings(String certificate, String key) throws IOException {
+        var text = Files.readString(folder.resolve("gateway.yaml"))
+                .replace("server.crt, key_file: server.key}]", certificate + ", key_file: " + key + "}]");
+        return new CommandSocketClient(folder.resolve("data/it.sock"))
+                .preview(Files.writeString(folder.resolve("next.yaml"), text))
+                .getJsonArray("warnings")
+                .encode();
+    }
+
+    @Test
     @Tag("soak")
     void anEarlyCertificateIsTakenOnceItIsValid() throws IOException {
         try (var gateway = start()) {

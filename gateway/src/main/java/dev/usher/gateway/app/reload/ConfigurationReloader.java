@@ -216,12 +216,14 @@ public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
         }
         long nowMillis = ticker.epochMillis();
         var changes = String.join(", ", difference.reloadable());
+        var ofCertificates = CertificateChanges.warnings(current, next, now());
         if (changes.isEmpty()) {
             changes = withoutChange;
         } else {
             CertificateLoadException.throwIfAny(
                     DirectorAuthorities.refusals(current.clusters(), next.clusters(), now()));
             apply(next, changes);
+            ofCertificates.forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
         }
         status = new ConfigurationLoadStatus(nowMillis, null);
         LOG.log(Level.INFO, "configuration reloaded: {0}", changes);
@@ -229,7 +231,8 @@ public final class ConfigurationReloader implements AutoCloseable, MeterBinder {
         return new ReloadResult(
                 Outcome.APPLIED,
                 List.of(changes),
-                loaded.warnings().stream().map(String::valueOf).toList());
+                Stream.concat(loaded.warnings().stream().map(String::valueOf), ofCertificates.stream())
+                        .toList());
     }
 
     private void apply(GatewayConfiguration next, String changes) throws IOException, CertificateLoadException {

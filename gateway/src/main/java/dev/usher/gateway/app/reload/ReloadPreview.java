@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// and nothing that a reference or a list's file has given. *Thread-safe.*
 ///
 /// @param ownFile the one that the gateway runs with
-public record ReloadPreview(Path ownFile, GatewayConfiguration current, LockoutPreviews lockouts) {
+public record ReloadPreview(Path ownFile, GatewayConfiguration current, LockoutPreviews lockouts, Instant now) {
     private static final int SOURCES_MAX = 8;
     private static final int LINES_MAX = 200;
 
@@ -38,9 +39,13 @@ public record ReloadPreview(Path ownFile, GatewayConfiguration current, LockoutP
             var loaded = GatewayConfiguration.loadToRun(file, IssuerFiles::problems);
             var spelledOut = textOf(ownFile) + textOf(file);
             var differences = Difference.between(GatewayConfiguration.KEYS, current, loaded.value());
+            var warnings = Stream.concat(
+                            loaded.warnings().stream().map(String::valueOf),
+                            CertificateChanges.warnings(current, loaded.value(), now).stream())
+                    .toList();
             return JsonObject.of(
                     "changes", lines(differences, each -> describe(each, spelledOut)),
-                    "warnings", lines(loaded.warnings(), String::valueOf),
+                    "warnings", lines(warnings, String::valueOf),
                     "lockout", RecordEncoder.encode(lockouts.ofFile(loaded.value())));
         } catch (ConfigException problem) {
             return JsonObject.of("mistakes", lines(problem.mistakes(), String::valueOf));
