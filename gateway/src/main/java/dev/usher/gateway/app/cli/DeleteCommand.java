@@ -67,7 +67,8 @@ final class DeleteCommand extends NamedObjectsCommand {
         return tokens.stream()
                 .flatMap(token -> Stream.ofNullable(token.getString("last_used_at")))
                 .max(Comparator.naturalOrder())
-                .map(time -> "Last use: " + ControlCharacterEscaper.escapeLine(time) + ". ")
+                .map(time -> "Last use: " + ControlCharacterEscaper.escapeLine(time)
+                        + " (the last minute or two may be missing). ")
                 .orElse("");
     }
 

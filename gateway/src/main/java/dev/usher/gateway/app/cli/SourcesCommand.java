@@ -60,13 +60,13 @@ final class SourcesCommand extends BaseCommand.Group {
         @Option(names = "--dry-run", description = "Only shows the change, and whom it would refuse.")
         boolean dryRun;
 
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Does not ask before a shorter allow-list refuses a sender.")
+        private boolean confirmed;
+
         /// The sources that the list shall have, perhaps with duplicates.
         abstract Stream<IpRange> after(List<IpRange> before, List<IpRange> given) throws IOException;
-
-        /// Whether senders may be left out by accident, so that the command asks before it refuses one.
-        boolean asks() {
-            return false;
-        }
 
         final String listName() {
             return "the " + (deny ? "deny list" : "allow-list") + " of " + cluster;
@@ -129,7 +129,8 @@ final class SourcesCommand extends BaseCommand.Group {
             var line = difference.isEmpty()
                     ? listName() + " is unchanged\n"
                     : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
-            if (!dryRun && asks() && !without(before, after).isEmpty()) {
+            // A denial may be too urgent to wait for the preview.
+            if (!dryRun && !confirmed && !deny && !without(before, after).isEmpty()) {
                 confirm(line, apiClient().send("PATCH", path + DRY_RUN, body, revision));
             }
             var changed = apiClient().send("PATCH", path + (dryRun ? DRY_RUN : ""), body, revision);
@@ -150,7 +151,7 @@ final class SourcesCommand extends BaseCommand.Group {
             if (LockoutPrinter.refusesSomebody(preview)
                     && !context()
                             .terminal()
-                            .ask("Replace " + listName() + "? [y/N] ")
+                            .ask("Change " + listName() + "? [y/N] ")
                             .matches("(?i)y|yes")) {
                 throw new IOException("Nothing was changed (expected: the answer y, or --yes).");
             }
@@ -215,18 +216,8 @@ final class SourcesCommand extends BaseCommand.Group {
         }
     }
 
-    @Command(name = "set", description = "Replaces a list. Asks first if the new allow-list would refuse a sender.")
+    @Command(name = "set", description = "Replaces a list.")
     static final class Replace extends Change {
-        @Option(
-                names = {"-y", "--yes"},
-                description = "Does not ask, and does not wait for the preview.")
-        private boolean confirmed;
-
-        @Override
-        boolean asks() {
-            return !deny && !confirmed;
-        }
-
         @Override
         Stream<IpRange> after(List<IpRange> before, List<IpRange> given) {
             return given.stream();

@@ -85,7 +85,10 @@ public final class ReloadCommand extends BaseCommand {
             case NEEDS_NEW_PROCESS ->
                 orReplace
                         ? replace(gateway, result.lines(), limit)
-                        : refuse(result, " With --or-replace a new process applies it, and no client is refused.");
+                        : refuse(
+                                result,
+                                " With --or-replace a new process applies it, and no client is refused."
+                                        + " That process logs to the command's output.");
         };
     }
 

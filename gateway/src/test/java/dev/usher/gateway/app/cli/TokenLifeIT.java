@@ -130,7 +130,7 @@ class TokenLifeIT extends CommandFixture {
                 .join();
 
         assertThat(run("delete token hec", "n\n").failed(1))
-                .contains("Last use: " + token("hec").getString("last_used_at") + ". [y/N]");
+                .contains("Last use: " + token("hec").getString("last_used_at"), "may be missing). [y/N]");
     }
 
     @Test

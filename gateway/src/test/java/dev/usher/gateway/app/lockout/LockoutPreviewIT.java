@@ -212,7 +212,7 @@ class LockoutPreviewIT {
     }
 
     @Test
-    void replacingAnAllowListAsksOnlyIfThatWouldRefuseASender() {
+    void aShorterAllowListAsksOnlyIfThatWouldRefuseASender() {
         var environment = gateway.commandEnvironment();
         var narrow = "sources set stored 127.2.0.0/24";
         var whole = narrow + " 127.2.1.0/24";
@@ -222,6 +222,8 @@ class LockoutPreviewIT {
         assertThat(unanswered.outWithCode(1)).isEmpty();
         assertThat(unanswered.err())
                 .containsSubsequence("-127.2.1.0/24", "would refuse", "127.2.1.1", "[y/N]", "Nothing was changed");
+        var removal = CommandResult.of(environment, "sources remove stored 127.2.1.0/24".split(" ", -1));
+        assertThat(removal.err()).contains("127.2.1.1", "Nothing was changed");
         assertThat(gateway.adminApi().get(STORED).body()).contains("127.2.1.0/24");
 
         for (var command : List.of(narrow, narrow + " --yes")) {
