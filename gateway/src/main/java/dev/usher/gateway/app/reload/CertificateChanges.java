@@ -1,7 +1,7 @@
 package dev.usher.gateway.app.reload;
 
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.data.net.ReloadableCertificates;
+import dev.usher.gateway.data.net.CertificateWarnings;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,8 +20,8 @@ final class CertificateChanges {
                     .findFirst()
                     .map(each -> each.tls())
                     .orElse(null);
-            if (tls != null && before != null && !tls.certificates().equals(before.certificates())) {
-                warnings.addAll(ReloadableCertificates.compare(before, tls, now));
+            if (tls != null && before != null) {
+                warnings.addAll(CertificateWarnings.ofOtherFiles(before.certificates(), tls.certificates(), now));
             }
         }
         return List.copyOf(warnings);

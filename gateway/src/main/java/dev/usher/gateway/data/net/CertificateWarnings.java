@@ -2,6 +2,7 @@ package dev.usher.gateway.data.net;
 
 import dev.usher.foundation.crypto.Signatures;
 import dev.usher.foundation.pem.CertificateUse;
+import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -77,6 +78,34 @@ public final class CertificateWarnings {
                     file + ": no longer names " + lost + ", but " + names + " (expected: all names that peers use)");
         }
         return warnings;
+    }
+
+    /// The same for the files of `next` that take the place of others in `before`, or why they are unusable. Blocks.
+    public static List<String> ofOtherFiles(
+            List<CertificateFileSettings> before, List<CertificateFileSettings> next, Instant now) {
+        var removed = before.stream().filter(files -> !next.contains(files)).toList();
+        var added = next.stream().filter(files -> !before.contains(files)).toList();
+        var warnings = new ArrayList<String>();
+        for (int i = 0; i < added.size(); i++) {
+            try {
+                var renewed = CertificateWithKey.load(added.get(i), now);
+                if (removed.size() == added.size()) {
+                    warnings.addAll(ofRenewal(removed.get(i), renewed, now));
+                }
+            } catch (CertificateLoadException problem) {
+                warnings.addAll(problem.problems());
+            }
+        }
+        return warnings;
+    }
+
+    private static List<String> ofRenewal(CertificateFileSettings before, CertificateWithKey renewed, Instant now) {
+        try {
+            return ofRenewal(CertificateWithKey.load(before, now), renewed);
+        } catch (CertificateLoadException _) {
+            // The files that are no longer needed may be gone already.
+            return List.of();
+        }
     }
 
     /// With the identifier of each issuer's key, as two authorities can have one name.

@@ -90,15 +90,6 @@ record ListenerCertificateFiles(
         return warnings;
     }
 
-    /// @param previous with as many certificates
-    List<String> warningsAfter(ListenerCertificateFiles previous) {
-        var warnings = new ArrayList<String>();
-        for (int i = 0; i < certificates.size(); i++) {
-            warnings.addAll(CertificateWarnings.ofRenewal(previous.certificates.get(i), certificates.get(i)));
-        }
-        return warnings;
-    }
-
     private CertificateUse useOf(CertificateWithKey certificate) {
         return certificate.use(isDefault(certificate));
     }

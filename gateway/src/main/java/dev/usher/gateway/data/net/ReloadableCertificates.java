@@ -104,18 +104,6 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         return files.warnings(side, now);
     }
 
-    /// What the certificates of `next` lack of those in the same places of `before`, or why they are unusable. Blocks.
-    public static List<String> compare(ListenerTlsSettings before, ListenerTlsSettings next, Instant now) {
-        try {
-            var renewed = ListenerCertificateFiles.read(next, now);
-            return before.certificates().size() == next.certificates().size()
-                    ? renewed.warningsAfter(ListenerCertificateFiles.read(before, now))
-                    : List.of();
-        } catch (CertificateLoadException problem) {
-            return problem.problems();
-        }
-    }
-
     @Override
     public List<String> takeRenewalWarnings() {
         return renewalWarnings.getAndSet(List.of());
@@ -151,7 +139,11 @@ public final class ReloadableCertificates implements CertificatesFromFiles, Auto
         var refusals = ValidCertificates.among(uses(), now).refusals(next.uses(), now);
         use(next.without(refusals, previous.files(), now));
         previous.release();
-        var warnings = loaded().files().warningsAfter(previous.files());
+        var renewed = loaded().files().certificates().iterator();
+        var warnings = new ArrayList<String>();
+        previous.files()
+                .certificates()
+                .forEach(each -> warnings.addAll(CertificateWarnings.ofRenewal(each, renewed.next())));
         warn(warnings);
         renewalWarnings.set(warnings);
         return refusals;

@@ -6,9 +6,12 @@ import dev.usher.gateway.control.channel.CapturedWarnings;
 import dev.usher.gateway.core.config.listener.ListenerTlsSettings;
 import dev.usher.gateway.core.config.shared.CertificateFileSettings;
 import dev.usher.gateway.testkit.TestCertificates;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +57,29 @@ class RenewalWarningsTest {
 
             assertThat(warnings.lines().toString()).contains("from another authority, CN=Other Root");
         }
+    }
+
+    @Test
+    void otherFilesAreComparedOnlyWithThoseThatTheyReplace(@TempDir Path folder) throws Exception {
+        var root = new TestCertificates();
+        var files = Stream.of("a", "b", "c")
+                .map(name -> root.issue(folder, name, name + ".example.com"))
+                .map(issued -> new CertificateFileSettings(issued.certificate(), issued.key()))
+                .toList();
+        var before = files.subList(0, 2);
+        var replaced = List.of(files.get(2), files.get(0));
+        var now = Instant.now();
+
+        assertThat(CertificateWarnings.ofOtherFiles(before, before.reversed(), now))
+                .isEmpty();
+        assertThat(CertificateWarnings.ofOtherFiles(before, files, now)).isEmpty();
+        assertThat(CertificateWarnings.ofOtherFiles(before, replaced, now))
+                .singleElement()
+                .asString()
+                .contains("no longer names [b.example.com]");
+
+        Files.delete(files.get(1).certificate());
+        assertThat(CertificateWarnings.ofOtherFiles(before, replaced, now)).isEmpty();
     }
 
     private static TestCertificates.IssuedCertificate issueBelow(TestCertificates root, String name, Path folder) {
