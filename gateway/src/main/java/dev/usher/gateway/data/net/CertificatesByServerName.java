@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All certificates of a listener as loaded at one time, by server name.
@@ -80,7 +79,7 @@ final class CertificatesByServerName {
     }
 
     /// The first entry for `host` that the client can use and that is valid, else the first that it can use. If it can
-    /// use none of them, one for another name is its only chance.
+    /// use none of them, its handshake fails: it never gets a certificate for another name.
     Entry entryFor(@Nullable String host, Predicate<PublicKey> usable, Instant now) {
         if (hasSingle()) {
             return entries.getFirst();
@@ -92,9 +91,7 @@ final class CertificatesByServerName {
                 .filter(suits)
                 .filter(entry -> entry.certificate.validity().contains(now))
                 .findFirst()
-                .or(() -> Stream.concat(named.stream(), entries.stream())
-                        .filter(suits)
-                        .findFirst())
+                .or(() -> named.stream().filter(suits).findFirst())
                 .orElse(named.getFirst());
     }
 

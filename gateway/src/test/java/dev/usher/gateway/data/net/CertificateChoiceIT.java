@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +80,21 @@ class CertificateChoiceIT {
                 for (var client : withoutP384) {
                     assertThat(chain(gateway, host, client)).startsWith(rsa.leaf());
                 }
+            }
+        }
+    }
+
+    @Test
+    void noSenderGetsTheCertificateOfAnotherName() throws IOException {
+        var rsa = root.issue(folder, "rsa", "RSA", TestCertificates.NOT_AFTER, "a.example");
+        var ec = root.issue(folder, "ec", "EC", TestCertificates.NOT_AFTER, "other.test");
+        Consumer<SSLParameters> onlyEcdsa =
+                client -> client.setCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"});
+
+        try (var gateway = start(rsa, ec)) {
+            assertThat(chain(gateway, "other.test", onlyEcdsa)).startsWith(ec.leaf());
+            for (var host : List.of("a.example", "127.0.0.1")) {
+                assertThatThrownBy(() -> chain(gateway, host, onlyEcdsa)).isInstanceOf(SSLHandshakeException.class);
             }
         }
     }
