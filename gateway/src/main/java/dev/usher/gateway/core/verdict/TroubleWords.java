@@ -214,7 +214,7 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         Nature.FINAL,
                         "senders to %s {are|were} not on the allow-list, or on the deny list",
                         "Add their addresses to the cluster's access.restriction.sources or sources_file, or remove"
-                                + " them from access.deny or deny_file. usher revert takes back a stored change.");
+                                + " them from access.deny or deny_file. With a store, usher revert takes back a change.");
             case TOKEN_MISSING ->
                 new TroubleWords(
                         Nature.FINAL, "senders to %s {have|had} no token", "Give them a token.", Remedy.WAIVE_TOKENS);
