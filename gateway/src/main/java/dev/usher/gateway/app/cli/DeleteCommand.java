@@ -36,7 +36,7 @@ final class DeleteCommand extends NamedObjectsCommand {
                 }
             }
         }
-        if (!confirmed && !context().terminal().ask(question(objects)).matches("(?i)y|yes")) {
+        if (!confirmed && !context().terminal().confirms(question(objects))) {
             throw new IOException("Nothing was deleted (expected: the answer y, or --yes).");
         }
         for (var object : objects) {
@@ -81,6 +81,6 @@ final class DeleteCommand extends NamedObjectsCommand {
             case DIRECTOR, DEVICE, ACTIVITY, STATUS, GATEWAY, LISTENER, INCIDENT -> "";
         };
         return "Delete " + objects.stream().map(kind::label).collect(Collectors.joining(", ")) + " at "
-                + apiClient().url() + "? " + consequence + "[y/N] ";
+                + apiClient().url() + ("? " + consequence).stripTrailing();
     }
 }

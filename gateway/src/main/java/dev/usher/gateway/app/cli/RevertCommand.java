@@ -39,8 +39,8 @@ final class RevertCommand extends ApiCommand {
         }
         if (!confirmed) {
             describe(apiClient().post(path + "?dry_run=true")).lines().forEach(err()::println);
-            var question = "Revert entry " + entry + " at " + apiClient().url() + "? [y/N] ";
-            if (!context().terminal().ask(question).matches("(?i)y|yes")) {
+            var question = "Revert entry " + entry + " at " + apiClient().url() + "?";
+            if (!context().terminal().confirms(question)) {
                 throw new IOException("Nothing was reverted (expected: the answer y, or --yes).");
             }
         }

@@ -97,10 +97,8 @@ final class SourcesCommand extends BaseCommand.Group {
                         .map(TypedIpRange::parse)
                         .toList());
             }
-            try (var in = file.toString().equals("-")
-                    ? context().terminal().in()
-                    : SourceListReader.decode(Files.newInputStream(file))) {
-                var sources = SourceListReader.read(in, IpRangeListReader.COUNT_MAX);
+            try {
+                var sources = read(file);
                 if (sources.isEmpty() && !deny) {
                     throw wrongUsage("--file: " + file + " (expected: at least one source)");
                 }
@@ -109,6 +107,16 @@ final class SourcesCommand extends BaseCommand.Group {
                 throw wrongUsage("--file: " + file + " (expected: a readable file)");
             } catch (IllegalArgumentException mistake) {
                 throw wrongUsage("--file: " + file + ": " + mistake.getMessage());
+            }
+        }
+
+        /// Standard input stays open, as a question may follow.
+        private List<IpRange> read(Path list) throws IOException {
+            if (list.toString().equals("-")) {
+                return SourceListReader.read(context().terminal().in(), IpRangeListReader.COUNT_MAX);
+            }
+            try (var in = SourceListReader.decode(Files.newInputStream(list))) {
+                return SourceListReader.read(in, IpRangeListReader.COUNT_MAX);
             }
         }
 
@@ -125,12 +133,13 @@ final class SourcesCommand extends BaseCommand.Group {
                     deny ? JsonObject.of("deny", texts) : JsonObject.of("restriction", JsonObject.of("sources", texts));
             var body = JsonObject.of("access", access);
             var revision = current.getLong("revision");
-            var difference = signed("-", without(before, after)) + signed("+", without(after, before));
+            var removed = without(before, after);
+            var difference = signed("-", removed) + signed("+", without(after, before));
             var line = difference.isEmpty()
                     ? listName() + " is unchanged\n"
                     : "~ cluster " + cluster + ": " + (deny ? "deny:" : "sources:") + difference + "\n";
             // A denial may be too urgent to wait for the preview.
-            if (!dryRun && !confirmed && !deny && !without(before, after).isEmpty()) {
+            if (!dryRun && !confirmed && !deny && !removed.isEmpty()) {
                 confirm(line, apiClient().send("PATCH", path + DRY_RUN, body, revision));
             }
             var changed = apiClient().send("PATCH", path + (dryRun ? DRY_RUN : ""), body, revision);
@@ -149,10 +158,7 @@ final class SourcesCommand extends BaseCommand.Group {
                 (difference + LockoutPrinter.format(preview)).lines().forEach(this::note);
             }
             if (LockoutPrinter.refusesSomebody(preview)
-                    && !context()
-                            .terminal()
-                            .ask("Change " + listName() + "? [y/N] ")
-                            .matches("(?i)y|yes")) {
+                    && !context().terminal().confirms("Change " + listName() + "?")) {
                 throw new IOException("Nothing was changed (expected: the answer y, or --yes).");
             }
         }

@@ -65,9 +65,9 @@ abstract class SpoolRequestCommand extends OneSpoolCommand {
                 return;
             }
             requireGateway(folder, "or delete the folder, which discards all of the spool uncounted");
-            var question = "Discard " + describe(messages, folder, aside)
-                    + ", and any that join them until you answer? [y/N] ";
-            if (!confirmed && !context().terminal().ask(question).matches("(?i)y|yes")) {
+            var question =
+                    "Discard " + describe(messages, folder, aside) + ", and any that join them until you answer?";
+            if (!confirmed && !context().terminal().confirms(question)) {
                 throw new IOException("Nothing was discarded (expected: the answer y, or --yes).");
             }
             long discarded = send(folder, aside ? Action.DISCARD_ASIDE : Action.DISCARD_BACKLOG);

@@ -55,6 +55,11 @@ public record Terminal(
         return Objects.requireNonNullElse(readLine(), "").strip();
     }
 
+    /// Asks a question that only y or yes affirms.
+    boolean confirms(String question) throws IOException {
+        return ask(question + " [y/N] ").matches("(?i)y|yes");
+    }
+
     private @Nullable String readLine() throws IOException {
         var line = new StringBuilder();
         for (var next = in.read(); next != '\n'; next = in.read()) {

@@ -224,6 +224,8 @@ class LockoutPreviewIT {
                 .containsSubsequence("-127.2.1.0/24", "would refuse", "127.2.1.1", "[y/N]", "Nothing was changed");
         var removal = CommandResult.of(environment, "sources remove stored 127.2.1.0/24".split(" ", -1));
         assertThat(removal.err()).contains("127.2.1.1", "Nothing was changed");
+        var piped = CommandResult.answering("127.2.0.0/24\n", environment, "sources set stored -f -".split(" ", -1));
+        assertThat(piped.err()).contains("127.2.1.1", "Nothing was changed", "--yes");
         assertThat(gateway.adminApi().get(STORED).body()).contains("127.2.1.0/24");
 
         for (var command : List.of(narrow, narrow + " --yes")) {
