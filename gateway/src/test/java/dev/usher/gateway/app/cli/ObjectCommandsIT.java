@@ -28,6 +28,15 @@ class ObjectCommandsIT extends CommandFixture {
     }
 
     @Test
+    void aNewPoolCountsAsRoutedBeforeTheDataPlaneHasIt() {
+        estate.routeTo(folder, "{cluster_of: token, service: http}");
+        var create = "create pool %s --directors 127.0.0.1:%d --require-tokens --health-service %s";
+
+        assertThat(run(create.formatted("web", 81, "http")).failed(0)).doesNotContain("No listener");
+        assertThat(run(create.formatted("logs", 82, "syslog")).failed(0)).contains("routes to cluster logs");
+    }
+
+    @Test
     void createsFiltersAndDescribes() {
         IntStream.rangeClosed(1, 3)
                 .forEach(n -> run("create director n-" + n + " --service http=80 --address 10.0.0." + n)

@@ -77,7 +77,7 @@ public final class StoredTestEstate implements AutoCloseable {
 
     private final Ticker ticker = Ticker.system();
     private final ScheduledExecutorService timerThread = Executors.newSingleThreadScheduledExecutor();
-    private final DeclaredClustersAndListeners declarations;
+    private volatile DeclaredClustersAndListeners declarations;
     private final Store store;
     private final ClusterStateTracker clusterStates;
     private final StoreApiDependencies storeDependencies;
@@ -169,6 +169,14 @@ public final class StoredTestEstate implements AutoCloseable {
 
     public DeclaredClustersAndListeners declarations() {
         return declarations;
+    }
+
+    /// Gives the listener another target, as a reload would.
+    public void routeTo(Path folder, String target) {
+        var text = CONFIGURATION.replace("{cluster: eu-west, service: http}", target);
+        declarations =
+                DeclaredClustersAndListeners.of(GatewayConfiguration.parse("gateway.yaml", text, folder, _ -> null)
+                        .value());
     }
 
     public StoreApiDependencies storeDependencies() {

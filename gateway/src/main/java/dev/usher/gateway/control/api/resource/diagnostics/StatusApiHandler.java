@@ -10,10 +10,12 @@ import dev.usher.gateway.control.api.operation.ApiResponse.Problem;
 import dev.usher.gateway.control.api.operation.OperationAccessRule;
 import dev.usher.gateway.control.api.resource.InventoryReader;
 import dev.usher.gateway.control.authentication.ApiUser;
+import dev.usher.gateway.control.cluster.DirectorInventory;
 import dev.usher.gateway.control.condition.Condition;
 import dev.usher.gateway.control.store.RowFormat;
 import dev.usher.gateway.control.store.RowProblem;
 import dev.usher.gateway.control.store.StoreUnavailableException.Reason;
+import dev.usher.gateway.core.config.cluster.ClusterSettings;
 import dev.usher.gateway.core.config.listener.ListenerProtocol;
 import dev.usher.gateway.core.config.listener.ListenerSettings;
 import dev.usher.gateway.core.config.listener.RoutingRule;
@@ -22,8 +24,6 @@ import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.model.Permission;
 import dev.usher.gateway.core.model.ServiceName;
-import dev.usher.gateway.core.snapshot.Cluster;
-import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,7 +122,7 @@ public record StatusApiHandler(
                 store(user),
                 snapshot.version(),
                 listeners.stream()
-                        .map(listener -> listener(listener, snapshot, user))
+                        .map(listener -> listener(listener, view.inventory(), user))
                         .toList(),
                 certificates(gatewayInfo.certificates().get()),
                 attention,
@@ -148,20 +148,22 @@ public record StatusApiHandler(
         return conditions.values().stream().filter(Condition::needsAttention).count();
     }
 
-    private static List<ClusterName> clustersWith(ServiceName service, ConfigurationSnapshot snapshot) {
-        return snapshot.clusters().values().stream()
-                .filter(cluster -> cluster.hasDirectorWith(service))
-                .map(Cluster::name)
+    /// Reads the inventory, as the snapshot gets a stored change only a moment after its writer has the answer.
+    private static List<ClusterName> clustersWith(ServiceName service, DirectorInventory inventory) {
+        return inventory.clusters().stream()
+                .map(cluster -> cluster.row().settings())
+                .filter(cluster -> cluster.serviceNames().contains(service))
+                .map(ClusterSettings::name)
                 .sorted()
                 .toList();
     }
 
-    private static Listener listener(ListenerSettings listener, ConfigurationSnapshot snapshot, ApiUser user) {
+    private static Listener listener(ListenerSettings listener, DirectorInventory inventory, ApiUser user) {
         var routes = user.hasPermission(Permission.CLUSTER_READ)
                 ? listener.routes().stream()
                         .flatMap(route -> route.clusterOf() == null
                                 ? Stream.of(route)
-                                : route.forClusters(clustersWith(route.service(), snapshot)))
+                                : route.forClusters(clustersWith(route.service(), inventory)))
                         .toList()
                 : List.<RoutingRule>of();
         return new Listener(
