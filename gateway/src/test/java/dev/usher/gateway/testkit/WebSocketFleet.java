@@ -21,6 +21,7 @@ public final class WebSocketFleet {
     private final AtomicInteger sent = new AtomicInteger();
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger moves = new AtomicInteger();
+    private final AtomicInteger resets = new AtomicInteger();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
     private final List<FutureTask<Boolean>> agents = new CopyOnWriteArrayList<>();
     private volatile boolean stopping;
@@ -67,6 +68,11 @@ public final class WebSocketFleet {
         return moves.get();
     }
 
+    /// How many WebSockets were closed as `director_reset`.
+    public int resets() {
+        return resets.get();
+    }
+
     private boolean run(int port) throws IOException {
         var unconfirmed = new StringBuilder();
         while (!stopping || !unconfirmed.isEmpty()) {
@@ -76,7 +82,9 @@ public final class WebSocketFleet {
                 open.incrementAndGet();
                 var reason = sendUntilClosed(client.send(unconfirmed.toString()), unconfirmed);
                 open.decrementAndGet();
-                if (!reason.equals("director_reset")) {
+                if (reason.equals("director_reset")) {
+                    resets.incrementAndGet();
+                } else {
                     moves.addAndGet(reason.equals("rebalanced") ? 1 : 0);
                     client.socket().setSoTimeout(30_000);
                     // This message crosses the gateway's close frame.

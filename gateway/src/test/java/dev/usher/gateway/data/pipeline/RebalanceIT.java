@@ -53,8 +53,11 @@ class RebalanceIT {
     private void assertEvenAgain(BalancingPolicy policy) {
         try (var gateway = options(5).policy(policy).start()) {
             fleet.connect(gateway.port(), 2_000);
+            // As after a kill, the resets come before the failed check, which drains those that have come back.
+            var lost = List.copyOf(first.connections());
+            lost.forEach(StubDirectorConnection::reset);
+            Eventually.holds("each Agent knows of its loss", LIMIT, () -> fleet.resets() == lost.size());
             gateway.setHealth(first, DirectorHealth.DOWN);
-            first.connections().forEach(StubDirectorConnection::reset);
             Eventually.holds(
                     "the others have all",
                     LIMIT,
@@ -63,6 +66,8 @@ class RebalanceIT {
             int before = fleet.moves();
             long start = Ticker.system().nanos();
 
+            // The resets can eject it, and no health monitor runs here to end that.
+            firstEndpoint(gateway).reset();
             gateway.setHealth(first, DirectorHealth.UP);
             Eventually.holds("even", LIMIT, () -> loads(gateway).getMin() >= 360);
             var took = Duration.ofNanos(Ticker.system().nanos() - start);
@@ -112,8 +117,7 @@ class RebalanceIT {
     @Test
     void theEndOfAnEjectionStartsIt() {
         try (var gateway = options(100).start()) {
-            var endpoint = gateway.directorState(first)
-                    .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", first.port()));
+            var endpoint = firstEndpoint(gateway);
             endpoint.ejectUnreachable("refused", 0);
             fleet.connect(gateway.port(), 30);
             letThePlannerLook();
@@ -123,6 +127,11 @@ class RebalanceIT {
 
             awaitEven(gateway);
         }
+    }
+
+    private EndpointHealth firstEndpoint(TestGateway gateway) {
+        return gateway.directorState(first)
+                .endpoint(new EndpointHealth.Address(SampleClusters.HTTP, "127.0.0.1", first.port()));
     }
 
     private void awaitEven(TestGateway gateway) {
