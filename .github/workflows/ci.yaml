@@ -54,7 +54,7 @@ jobs:
           ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag')
           && '["run", "soak"]' || '["run"]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 210
+    timeout-minutes: 270
     # The tests need root on Debian, network namespaces and containers of their own.
     container:
       image: debian:12
