@@ -79,7 +79,7 @@ final class CertificatesByServerName {
     }
 
     /// The first entry for `host` that the client can use and that is valid, else the first that it can use. If it can
-    /// use none of them, its handshake fails: it never gets a certificate for another name.
+    /// use none of them, its handshake fails. Only a name that no certificate has gets the default ones.
     Entry entryFor(@Nullable String host, Predicate<PublicKey> usable, Instant now) {
         if (hasSingle()) {
             return entries.getFirst();
