@@ -4,7 +4,14 @@
 # The AOT cache holds classes loaded, linked and profiled by a training run. Java ignores a cache that does not fit.
 # The programs that train it are in gateway/src/tools.
 # An empty file means that training failed on this machine and is not repeated.
-trained() { [[ -e $1 && ! $jar -nt $1 ]]; }
+trained() {
+  local module
+  [[ -e $1 ]] || return 1
+  # Maven can rebuild one module's jar alone. A new version of another library also changes the manifest of $jar.
+  for module in "$jar" "${jar%/*}"/lib/usher-*.jar; do
+    [[ ! $module -nt $1 ]] || return 1
+  done
+}
 
 services_trained() { trained "$cache" && trained "$sidecar_cache"; }
 

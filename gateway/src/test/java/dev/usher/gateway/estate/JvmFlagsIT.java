@@ -7,6 +7,8 @@ import dev.usher.gateway.testkit.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,37 @@ class JvmFlagsIT {
             assertThat(prepare.exitCode(120)).isZero();
             assertThat(prepare.output()).contains("the training ended early", ".aot.log");
         }
+    }
+
+    /// The jars are damaged, so each training ends at once.
+    @ParameterizedTest
+    @CsvSource({"1000, 1000, false", "2000, 2000, false", "3000, 1000, true", "1000, 3000, true"})
+    void cachesThatAreOlderThanAModuleAreTrainedAgain(long gatewayMillis, long membershipMillis, boolean trains)
+            throws IOException {
+        var launcher = new LauncherCopy(folder);
+        writeBuiltFile("usher.jar", gatewayMillis);
+        writeBuiltFile("lib/usher-membership-1.0.jar", membershipMillis);
+        var caches = List.of("commands-", "usher-", "usher-sidecar-");
+        for (var cache : caches) {
+            writeBuiltFile(cache + Runtime.version() + ".aot", 2000);
+        }
+
+        try (var prepare = launcher.start("JAVA_TOOL_OPTIONS=", "prepare")) {
+            assertThat(prepare.exitCode(120)).isZero();
+        }
+
+        for (var cache : caches) {
+            var written =
+                    Files.getLastModifiedTime(folder.resolve("gateway/target/" + cache + Runtime.version() + ".aot"));
+            assertThat(written.toMillis() > 2000).as(cache).isEqualTo(trains);
+        }
+    }
+
+    private void writeBuiltFile(String name, long millis) throws IOException {
+        var file = folder.resolve("gateway/target").resolve(name);
+        Files.createDirectories(folder.resolve("gateway/target/lib"));
+        Files.deleteIfExists(file);
+        Files.setLastModifiedTime(Files.writeString(file, "damaged"), FileTime.fromMillis(millis));
     }
 
     @Test
