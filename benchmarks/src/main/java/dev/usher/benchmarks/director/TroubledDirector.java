@@ -28,7 +28,6 @@ public final class TroubledDirector {
     public static final Duration LONG_WORK = Duration.ofSeconds(1);
 
     private static final Duration DELAY = Duration.ofMillis(600);
-    private static final int STOP_SECONDS_MAX = 30;
     private static final int BACKLOG = 1024;
     private static final Pattern NUMBERS = Pattern.compile("<38>.* stream=(\\d) sequence=(\\d+) end");
 
@@ -44,7 +43,7 @@ public final class TroubledDirector {
         /// Requests are refused at once and syslog is not read, but health checks pass.
         FULL,
         LONG_REQUESTS,
-        /// The HTTP port closes for good, and each connection after its response. Syslog is still read.
+        /// Each HTTP connection closes after its response, while a firewall refuses new ones. Syslog is still read.
         CLOSED_PORT,
         /// Health checks get 503, and all else is served.
         FAILING_CHECK
@@ -104,9 +103,6 @@ public final class TroubledDirector {
     private void setTrouble(HttpExchange exchange) throws IOException {
         trouble = Trouble.valueOf(exchange.getRequestURI().getQuery());
         respond(exchange, 200);
-        if (trouble == Trouble.CLOSED_PORT) {
-            exchange.getHttpContext().getServer().stop(STOP_SECONDS_MAX);
-        }
     }
 
     private void respond(HttpExchange exchange, int status) throws IOException {

@@ -134,6 +134,9 @@ public final class BadDays {
         cause(day, replaced);
         usher.awaitLoad();
         haproxy.awaitLoad();
+        if (day == BadDay.STOP_CLOSING_PORT) {
+            directors.openPort();
+        }
         if (day.endsOneDirector()) {
             directors.start(ENDING_DIRECTOR);
             setTrouble(Trouble.NONE, NamedDirectors.COUNT);
@@ -169,6 +172,9 @@ public final class BadDays {
         setTrouble(Trouble.LONG_REQUESTS, NamedDirectors.COUNT);
         Thread.sleep(TroubledDirector.LONG_WORK);
         directors.setTrouble(ENDING_DIRECTOR, stop);
+        if (stop == Trouble.CLOSED_PORT) {
+            directors.closePort(ENDING_DIRECTOR);
+        }
         Thread.sleep(duration);
         directors.process(ENDING_DIRECTOR).terminate();
     }

@@ -87,6 +87,20 @@ final class NamedDirectors implements AutoCloseable {
                 .close();
     }
 
+    /// Refuses new HTTP connections as a closed port does. A real close would also reset those that the Director has
+    /// not accepted yet, which fails a request by chance behind any proxy.
+    void closePort(int index) throws IOException, InterruptedException {
+        firewall("""
+                add table ip stop
+                add chain ip stop input { type filter hook input priority 0; }
+                add rule ip stop input ip daddr %s tcp dport %d tcp flags == syn reject with tcp reset
+                """.formatted(address(index), TroubledDirector.HTTP_PORT));
+    }
+
+    void openPort() throws IOException, InterruptedException {
+        firewall("delete table ip stop");
+    }
+
     /// Starts Directors at new addresses, which DNS does not give yet. Returns the old processes, which still run.
     List<ChildProcess> startAtNewAddresses() throws IOException {
         var old = IntStream.range(0, COUNT).mapToObj(this::process).toList();
@@ -110,6 +124,12 @@ final class NamedDirectors implements AutoCloseable {
     private void startAll() throws IOException {
         for (var index = 0; index < COUNT; index++) {
             start(index);
+        }
+    }
+
+    private void firewall(String commands) throws IOException, InterruptedException {
+        try (var nft = ChildProcess.start(folder, "nft", ChildProcess.ANY_CORE, List.of("nft", commands))) {
+            nft.output();
         }
     }
 
