@@ -48,7 +48,7 @@ large_heap() {
 # docs/develop/decisions/0039-warm-up-and-compiler-flags.md has the reasons and the measurements.
 compiler_flags() {
   local flag
-  for flag in FreqInlineSize=100 InlineSmallCode=1000 Tier2ProfileDelayFactor=10; do
+  for flag in FreqInlineSize=100 InlineSmallCode=1000 MinInlineFrequencyRatio=0 MaxInlineSize=40 Tier2ProfileDelayFactor=10; do
     operator_sets "-XX:${flag%=*}=" || flags+=("-XX:$flag")
   done
   # A compiler thread that started later would inherit the priority of whichever compiler started it.
