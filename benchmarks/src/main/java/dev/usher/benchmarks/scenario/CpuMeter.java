@@ -1,7 +1,7 @@
 package dev.usher.benchmarks.scenario;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -19,40 +19,43 @@ import java.util.stream.Stream;
 final class CpuMeter {
 
     private final Path tasks;
+    private final boolean mayEnd;
     private final Map<String, Long> before;
 
-    private CpuMeter(Path tasks) {
-        this.tasks = tasks;
-        this.before = read(tasks);
+    private CpuMeter(long pid, boolean mayEnd) {
+        this.tasks = Path.of("/proc", Long.toString(pid), "task");
+        this.mayEnd = mayEnd;
+        this.before = read();
     }
 
     /// Takes the first reading.
     static CpuMeter start(long pid) {
-        return new CpuMeter(Path.of("/proc", Long.toString(pid), "task"));
+        return new CpuMeter(pid, false);
     }
 
-    /// Takes the first reading of a process and of each child, such as a worker of nginx.
+    /// Takes the first reading of a process and of each child, such as a worker of nginx. A child that ends, such as
+    /// the gateway's `renice`, is not counted.
     static List<CpuMeter> startWithChildren(long pid) {
-        var children =
-                ProcessHandle.of(pid).stream().flatMap(ProcessHandle::children).map(ProcessHandle::pid);
-        return Stream.concat(children, Stream.of(pid)).map(CpuMeter::start).toList();
+        var children = ProcessHandle.of(pid).stream()
+                .flatMap(ProcessHandle::children)
+                .map(child -> new CpuMeter(child.pid(), true));
+        return Stream.concat(children, Stream.of(start(pid))).toList();
     }
 
     /// CPU nanoseconds of the process since its start.
     static long total(long pid) {
-        var times = read(Path.of("/proc", Long.toString(pid), "task"));
-        return times.values().stream().mapToLong(Long::longValue).sum();
+        return start(pid).before.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /// CPU nanoseconds since the first reading.
     long nanos() {
-        return between(before, read(tasks));
+        return between(before, read());
     }
 
     /// CPU nanoseconds since the first reading of each thread with `part` in its name, the busiest first. The kernel
     /// keeps 15 characters of a name.
     List<Long> threadNanos(String part) {
-        return read(tasks).entrySet().stream()
+        return read().entrySet().stream()
                 .filter(task -> threadName(task.getKey()).contains(part))
                 .map(task -> task.getValue() - before.getOrDefault(task.getKey(), 0L))
                 .sorted(Comparator.reverseOrder())
@@ -61,7 +64,7 @@ final class CpuMeter {
 
     /// CPU nanoseconds since the first reading, by whether a thread has `part` in its name.
     Map<Boolean, Long> nanosBy(String part) {
-        return read(tasks).entrySet().stream()
+        return read().entrySet().stream()
                 .collect(Collectors.partitioningBy(
                         task -> threadName(task.getKey()).contains(part),
                         Collectors.summingLong(task -> task.getValue() - before.getOrDefault(task.getKey(), 0L))));
@@ -90,14 +93,16 @@ final class CpuMeter {
         return Long.parseLong(schedstat.substring(0, end));
     }
 
-    private static Map<String, Long> read(Path tasks) {
+    private Map<String, Long> read() {
         var times = new HashMap<String, Long>();
         try (var threads = Files.newDirectoryStream(tasks)) {
             for (var thread : threads) {
                 readInto(times, thread);
             }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(tasks + ": unreadable (expected: a live process)", failure);
+        } catch (IOException | DirectoryIteratorException failure) {
+            if (!mayEnd) {
+                throw new IllegalStateException(tasks + ": unreadable (expected: a live process)", failure);
+            }
         }
         return times;
     }
