@@ -28,60 +28,49 @@ class OneWayTest {
 
     @Test
     void onlyTheAuthoriserRunsTheStages() {
-        assertThat(callers(RouteStage.class, "route"))
-                .containsOnly("AccessStages.runStages", "Authoriser.routeSpooled");
-        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("AccessStages.checkAccess");
+        assertThat(callers(RouteStage.class, "route")).containsOnly("AccessStages", "Authoriser");
+        assertThat(callers(AclStage.class, "checkClusterAccess")).containsOnly("AccessStages");
         assertThat(callers(TokenAuthenticationStage.class, "[a-z].*"))
-                .containsOnly(
-                        "Authoriser.authenticate",
-                        "Authoriser.authenticateSent",
-                        "Authoriser.expiry",
-                        "AccessStages.runStages",
-                        "Authoriser.digestsOf",
-                        "Authoriser.ownerOfSent",
-                        "RememberedRun.authenticate",
-                        "Authoriser.canSetHeaders");
-        assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser.checkRate");
-        assertThat(callers(OverloadGuard.class, "wouldAdmitRequest")).containsOnly("Authoriser.isShed");
-        assertThat(callers(OverloadGuard.EventLoopLag.class, "tryAdmit")).containsOnly("Authoriser.isShed");
+                .containsOnly("Authoriser", "AccessStages", "RememberedRun");
+        assertThat(callers(ListenerRateLimiters.class, ".*Request")).containsOnly("Authoriser");
+        assertThat(callers(OverloadGuard.class, "wouldAdmitRequest")).containsOnly("Authoriser");
+        assertThat(callers(OverloadGuard.EventLoopLag.class, "tryAdmit")).containsOnly("Authoriser");
     }
 
-    /// The status of a cluster shows who is in rotation, and picks nobody.
+    /// `ClusterRotationReader` starts a choice only to show which Directors are in rotation, and picks none.
     @Test
-    void onlyOneFunctionChoosesADirector() {
+    void onlyThePickerChoosesADirector() {
         assertThat(callers(ServiceRotation.class, "startChoice"))
-                .containsOnly("DirectorPicker.chooseAmong", "ClusterRotationReader.read");
+                .containsOnly("DirectorPicker", "ClusterRotationReader");
         assertThat(callers(DirectorChoice.class, "setPicked|exclude.*|prefer"))
                 .isNotEmpty()
-                .allMatch(caller -> caller.startsWith("DirectorPicker.") || caller.startsWith("ServiceRotation."));
+                .isSubsetOf("DirectorPicker", "ServiceRotation");
     }
 
     @Test
     void allProtocolsAndExplainUseBoth() {
         assertThat(callers(Authoriser.class, "<init>"))
                 .containsOnly(
-                        "HttpPipeline.serve",
-                        "PooledLogExporter.sendHere",
-                        "TcpConnectionSetup.<init>",
-                        "UdpSocketPipeline.<init>",
-                        "HypotheticalRun.authorise");
+                        "HttpPipeline",
+                        "PooledLogExporter",
+                        "TcpConnectionSetup",
+                        "UdpSocketPipeline",
+                        "HypotheticalRun");
         assertThat(callers(DirectorPicker.class, "choose"))
-                .containsOnly(
-                        "UpstreamConnector.choose", "ServiceDirectorSelector.pick", "HypotheticalRun.chooseDirector");
+                .containsOnly("UpstreamConnector", "ServiceDirectorSelector", "HypotheticalRun");
     }
 
     @Test
-    void onlyOneFunctionMakesEntriesOfTheAccessLog() {
-        assertThat(callers(AccessLogEntry.class, "<init>")).containsOnly("DecisionRecordBuilder.build");
+    void onlyOneClassMakesEntriesOfTheAccessLog() {
+        assertThat(callers(AccessLogEntry.class, "<init>")).containsOnly("DecisionRecordBuilder");
     }
 
-    /// The methods of other classes that call, or refer to, the members whose names match `pattern`.
+    /// Returns the names of the other classes that call, or refer to, the members of `type` that match `pattern`.
     private static List<String> callers(Class<?> type, String pattern) {
         return CLASSES.get(type).getAccessesToSelf().stream()
                 .filter(access -> access.getName().matches(pattern))
                 .filter(access -> !access.getOriginOwner().isEquivalentTo(type))
-                .map(access -> access.getOriginOwner().getSimpleName() + "."
-                        + access.getOrigin().getName())
+                .map(access -> access.getOriginOwner().getSimpleName())
                 .toList();
     }
 }

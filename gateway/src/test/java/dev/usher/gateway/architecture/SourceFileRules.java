@@ -17,7 +17,11 @@ import java.util.stream.Stream;
 /// does not match its own patterns.
 final class SourceFileRules {
 
-    private static final int LINES_MAX = 500;
+    /// The most lines of code in one file. Comments, blank lines and imports do not count, so that an explanation never
+    /// makes a file too long.
+    private static final int CODE_LINES_MAX = 450;
+
+    private static final Pattern NOT_CODE = Pattern.compile("\\s*((//|/?\\*|import ).*)?");
 
     /// These may be longer, because a split would scatter their states.
     private static final List<String> STATE_MACHINES = List.of("data/delivery/otlp/RefusalPolicy.java");
@@ -77,8 +81,10 @@ final class SourceFileRules {
     /// All violations in a file, each with its position.
     static List<String> violations(Path file, List<String> lines) {
         var violations = new ArrayList<String>();
-        if (lines.size() > LINES_MAX && STATE_MACHINES.stream().noneMatch(file::endsWith)) {
-            violations.add(file + ": " + lines.size() + " lines (expected: at most " + LINES_MAX + ")");
+        long codeLines =
+                lines.stream().filter(line -> !NOT_CODE.matcher(line).matches()).count();
+        if (codeLines > CODE_LINES_MAX && STATE_MACHINES.stream().noneMatch(file::endsWith)) {
+            violations.add(file + ": " + codeLines + " lines of code (expected: at most " + CODE_LINES_MAX + ")");
         }
         boolean isTest = file.toString().replace('\\', '/').contains("src/test/");
         boolean inTextBlock = false;

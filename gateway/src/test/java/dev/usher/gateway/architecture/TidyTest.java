@@ -67,12 +67,21 @@ class TidyTest {
 
     @Test
     void longFilesAndLongLinesAreViolations() {
-        assertThat(SourceFileRules.violations(MAIN_FILE, Collections.nCopies(500, "x".repeat(120))))
+        assertThat(SourceFileRules.violations(MAIN_FILE, Collections.nCopies(450, "x".repeat(120))))
                 .isEmpty();
-        assertThat(SourceFileRules.violations(MAIN_FILE, Collections.nCopies(501, "")))
-                .containsExactly(MAIN_FILE + ": 501 lines (expected: at most 500)");
+        assertThat(SourceFileRules.violations(MAIN_FILE, Collections.nCopies(451, "x(); // A remark.")))
+                .containsExactly(MAIN_FILE + ": 451 lines of code (expected: at most 450)");
         assertThat(SourceFileRules.violations(MAIN_FILE, List.of("", "x".repeat(121))))
                 .containsExactly(MAIN_FILE + ":2: longer than 120 columns");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "    /// A comment.", "    // A comment.", "import java.util.List;"})
+    void commentsBlankLinesAndImportsDoNotMakeAFileLong(String line) {
+        var lines = new ArrayList<>(Collections.nCopies(450, "x();"));
+        lines.addAll(Collections.nCopies(1000, line));
+
+        assertThat(SourceFileRules.violations(MAIN_FILE, lines)).isEmpty();
     }
 
     @Test
