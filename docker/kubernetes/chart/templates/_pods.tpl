@@ -28,5 +28,5 @@ topologySpreadConstraints:
 {{- end }}
 
 {{- define "usher.image" -}}
-{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.6.0)" .Values.image | quote }}
+{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.7.0)" .Values.image | quote }}
 {{- end }}
