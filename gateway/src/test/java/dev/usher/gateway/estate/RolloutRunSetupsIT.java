@@ -208,7 +208,7 @@ class RolloutRunSetupsIT {
     @Tag("rollouts")
     void aGatewayThatCannotReportIsWaitedForUntilTheDeadline() throws IOException, SQLException {
         try (var estate = new TwoGatewayEstate(folder)) {
-            estate.second.start(Release.LAST);
+            estate.second.start(Release.V0_5_0);
             estate.second.awaitReady();
             estate.first.start(null);
             estate.first.awaitReady();

@@ -17,7 +17,8 @@ public enum Release {
     V0_2_0("516854f8"),
     V0_3_0("db3f3ff7"),
     V0_4_0("c8ae0664"),
-    V0_5_0("f3ffc3e1");
+    V0_5_0("f3ffc3e1"),
+    V0_6_0("06ebf357");
 
     /// The only one whose program a test without the tag `soak` may run, as each build takes time.
     public static final Release LAST = values()[values().length - 1];

@@ -70,6 +70,11 @@ class MixedGatewaysIT {
     }
 
     @Test
+    void theReleaseBeforePreviewsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
+        serveBesideAndTakeOver(Release.V0_5_0);
+    }
+
+    @Test
     void theReleaseBeforeSoakReportsServesBesideTodaysAndIsTakenOverWithoutLoss() throws Exception {
         serveBesideAndTakeOver(Release.V0_4_0);
     }
@@ -105,10 +110,13 @@ class MixedGatewaysIT {
                 restrictThrough(today, IN_FORCE_WITHIN);
                 restrictThrough(old, IN_FORCE_WITHIN);
                 assertThat(today.changeCluster(WEIGHTED).status()).isEqualTo(200);
-                assertThat(today.api
-                                .post("/api/v1/clusters/managed/disable?dry_run=true", "{}")
-                                .body())
-                        .contains("This would refuse", "Gateway old did not answer");
+                var preview = today.api
+                        .post("/api/v1/clusters/managed/disable?dry_run=true", "{}")
+                        .body();
+                assertThat(preview).contains("This would refuse");
+                assertThat(preview.contains("Gateway old did not answer"))
+                        .as(preview)
+                        .isEqualTo(release.compareTo(Release.V0_6_0) < 0);
                 cutConnections(database);
                 restrictThrough(today, LIMIT);
 
@@ -174,11 +182,11 @@ class MixedGatewaysIT {
     }
 
     @Test
-    void theLastReleaseListsALongEntryAndFollowsItsRevertButItsOwnEntriesStay() throws Exception {
-        var old = install(Release.LAST, "old");
-        var today = install(Release.LAST, "today");
+    void theReleaseBeforeRevertsListsALongEntryAndFollowsItsRevertButItsOwnEntriesStay() throws Exception {
+        var old = install(Release.V0_5_0, "old");
+        var today = install(Release.V0_5_0, "today");
         today.use(restore(old));
-        old.start(Release.LAST);
+        old.start(Release.V0_5_0);
         awaitServing(old);
         today.start();
         awaitServing(today);

@@ -252,7 +252,31 @@ class ReleasedStoresIT {
                 assertPoolServes(release, installation, director);
             }
         }
+        if (release.compareTo(Release.V0_6_0) >= 0) {
+            assertRecordedChangesRevert(installation);
+        }
         assertThat(gateway.output()).doesNotContain("ERROR", "SEVERE", "not understood");
+    }
+
+    /// Takes back the changes that the release has recorded with their old values, and finds those values in force.
+    private static void assertRecordedChangesRevert(RecordedInstallation installation) throws Exception {
+        var entries = answers(installation).getJsonObject("activity").getJsonArray("items").stream()
+                .map(JsonObject.class::cast)
+                .filter(entry -> entry.getBoolean("revertible", false))
+                .toList();
+        assertThat(entries).hasSize(4);
+
+        for (var entry : entries) {
+            var reverted = installation.api.post("/api/v1/activity/" + entry.getLong("id") + "/revert", "{}");
+            assertThat(reverted.status()).as(reverted.body()).isEqualTo(200);
+        }
+
+        assertThat(installation.api.get("/api/v1/clusters/pool").body()).doesNotContain("127.0.0.3");
+        assertThat(installation.api.get("/api/v1/clusters/samplers").body()).doesNotContain("10.1.249.0/24");
+        assertThat(installation.api.get("/api/v1/clusters/managed/tokens").body())
+                .doesNotContain("Hall 9");
+        assertThat(installation.api.get("/api/v1/devices/firewall").json().getString("type"))
+                .isEqualTo("firewall");
     }
 
     private static boolean hasIncidentsAndIssuers(Release release) {
@@ -295,6 +319,10 @@ class ReleasedStoresIT {
                     .isEqualTo("jwt_subject");
             var discovered = installation.api.get("/api/v1/clusters/discovered").json();
             assertThat(JsonPointer.from("/health/port").queryJson(discovered)).isEqualTo(907);
+        }
+        if (release.compareTo(Release.V0_6_0) >= 0) {
+            assertThat(installation.verdict("127.0.0.3", "/pool", installation.credential("tenant")))
+                    .isEqualTo("acl_denied");
         }
     }
 

@@ -50,7 +50,9 @@ class SidecarUpgradeIT {
         "V0_3_0, SELF_MANAGED_PLAINTEXT",
         "V0_4_0, MANAGED_TLS",
         "V0_4_0, SELF_MANAGED_PLAINTEXT",
-        "V0_5_0, SELF_MANAGED_PLAINTEXT"
+        "V0_5_0, MANAGED_TLS",
+        "V0_5_0, SELF_MANAGED_PLAINTEXT",
+        "V0_6_0, SELF_MANAGED_PLAINTEXT"
     })
     void sidecarsOfOtherReleasesAndKindsOfClustersAreReplacedToo(Release release, ClusterKind kind) throws Exception {
         replaceOneAtATime(release, kind, DIRECTORS);

@@ -130,7 +130,8 @@ class SettingsLevelsTest {
                     "health.port",
                     "access.tokens.issuers.subject_claim",
                     "access.tokens.issuers.audience_claim",
-                    "access.tokens.issuers.proxy"));
+                    "access.tokens.issuers.proxy"),
+            Set.of("access.deny"));
 
     @Test
     void everyNewKeyAndEveryNewChoiceHasANewLevel() {

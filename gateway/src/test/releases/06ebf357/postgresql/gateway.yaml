@@ -1,0 +1,29 @@
+version: 1
+gateway: {name: edge, data_dir: data, shutdown: {ready_delay: 0s}}
+admin:
+  address: 127.0.0.1:8480
+  api_tokens: [{name: ci, email: ci@example.com, digest: "sha256:662745d7dde44b414a33c2b2bc269553db58a1bb1ebbc096207c8fb9aec02d3e", permissions: [CLUSTER_READ,CLUSTER_CREATE,CLUSTER_UPDATE,CLUSTER_DELETE,DIRECTOR_READ,DIRECTOR_CREATE,DIRECTOR_UPDATE,DIRECTOR_DELETE,DEVICE_READ,DEVICE_CREATE,DEVICE_UPDATE,DEVICE_DELETE]}]
+control: {address: "127.0.0.1:8482", tls: {cert_file: control.crt, key_file: control.key}}
+store: {url: "postgresql://usher@127.0.0.1:5432/usher", secret_key: "57c7583016a0eaaa9fba61e64c8536e1abe577e08a284f60c6df63fca9ed497c"}
+log: {access: {format: "off"}}
+listeners:
+  - name: agents
+    address: 127.0.0.1:8080
+    routes:
+      - {match: {path_prefix: /declared}, target: {cluster: declared, service: http}}
+      - {match: {path_prefix: /disabled}, target: {cluster: disabled, service: http}}
+      - {match: {path_prefix: /pool}, target: {cluster: pool, service: http}}
+      - target: {cluster: managed, service: http}
+clusters:
+  - name: declared
+    directors:
+      - {name: d-1, address: 127.77.0.1, port: 931, services: {http: 901}}
+      - {name: d-2, address: 127.77.0.1, port: 933, services: {http: 901}}
+      - {name: d-3, address: 127.77.0.1, port: 935, services: {http: 901}}
+    access:
+      tokens: {enabled: true, list: [{name: leaked, digest: "sha256:452ea91b0cfbe5524337f67ef5bba664b13dc8200e2f28aca6081a4b02dab051", expires: unlimited}]}
+  - name: disabled
+    directors:
+      - {name: x-1, address: 127.77.0.1, port: 941, services: {http: 901}}
+      - {name: x-2, address: 127.77.0.1, port: 943, services: {http: 901}}
+      - {name: x-3, address: 127.77.0.1, port: 945, services: {http: 901}}
