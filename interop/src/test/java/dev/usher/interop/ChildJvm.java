@@ -2,7 +2,6 @@ package dev.usher.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.foundation.time.AotCacheFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,22 +17,31 @@ public final class ChildJvm implements AutoCloseable {
     private final Process process;
     private final Path log;
 
+    /// Runs a program of the tests on the JDK that runs the tests. [PackagedTree] starts Usher itself.
+    ///
     /// @param arguments options of the JVM, main class and its arguments
     public ChildJvm(Path log, List<String> arguments) {
-        this(log, arguments, Map.of());
+        this(log, onThisJdk(arguments), Map.of());
     }
 
+    /// Runs a whole command line, which is a JVM or replaces itself by one.
+    ///
     /// @param environment variables in addition to those of this process
-    ChildJvm(Path log, List<String> arguments, Map<String, String> environment) {
+    static ChildJvm ofCommand(Path log, List<String> command, Map<String, String> environment) {
+        return new ChildJvm(log, command, environment);
+    }
+
+    private static List<String> onThisJdk(List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + projectFile("gateway", "bin", "jvm.options"));
         // Without the optimising compiler (C2), starting takes a third less CPU time.
         command.add("-XX:TieredStopAtLevel=1");
-        if (arguments.stream().anyMatch(argument -> argument.contains("usher.jar"))) {
-            command.addAll(AotCacheFlags.ifTrained(arguments.contains("sidecar")));
-        }
         command.addAll(arguments);
+        return command;
+    }
+
+    private ChildJvm(Path log, List<String> command, Map<String, String> environment) {
         this.log = log;
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
@@ -53,6 +61,10 @@ public final class ChildJvm implements AutoCloseable {
             throw new IllegalStateException(file + ": does not exist (expected: the gateway was packaged before)");
         }
         return file;
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     public boolean alive() {

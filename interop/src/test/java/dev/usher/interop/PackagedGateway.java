@@ -17,14 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Runs `usher gateway` from `gateway/target/usher.jar` with the libraries beside it, and calls its management API.
+/// Runs `usher gateway` from the [PackagedTree], and calls its management API.
 /// Its configuration `gateway.yaml`, its log `gateway.log` and its access log `access.json` are in one folder.
 final class PackagedGateway implements AutoCloseable {
 
@@ -71,17 +69,12 @@ final class PackagedGateway implements AutoCloseable {
     }
 
     private ChildJvm start() {
-        return new ChildJvm(
+        return PackagedTree.startWithFlags(
                 folder.resolve("gateway.log"),
-                List.of(
-                        "-Xmx256m",
-                        "-Dio.netty.leakDetection.level=advanced",
-                        "-cp",
-                        ChildJvm.projectFile("gateway", "target", "usher.jar").toString(),
-                        "dev.usher.gateway.app.Usher",
-                        "gateway",
-                        "--takeover",
-                        folder.resolve("gateway.yaml").toString()));
+                "-Xmx256m -Dio.netty.leakDetection.level=advanced",
+                "gateway",
+                "--takeover",
+                folder.resolve("gateway.yaml").toString());
     }
 
     private void awaitReady() {
@@ -165,12 +158,9 @@ final class PackagedGateway implements AutoCloseable {
 
     /// Runs a command of `usher` against this gateway, and returns its output.
     String usher(String... arguments) {
-        var jar = ChildJvm.projectFile("gateway", "target", "usher.jar").toString();
-        var command = new ArrayList<>(List.of("-cp", jar, "dev.usher.gateway.app.Usher"));
-        command.addAll(List.of(arguments));
         var environment =
                 Map.of("USHER_ADMIN_URL", "http://127.0.0.1:" + adminPort, "USHER_API_TOKEN", apiToken.reveal());
-        try (var child = new ChildJvm(Files.createTempFile(folder, "command", ".log"), command, environment)) {
+        try (var child = PackagedTree.start(Files.createTempFile(folder, "command", ".log"), environment, arguments)) {
             Eventually.holds("the command ends", STATE_TIMEOUT, () -> !child.alive());
             return child.output();
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import dev.usher.gateway.control.authentication.Argon2;
 import dev.usher.gateway.core.model.PasswordHash;
 import dev.usher.gateway.core.model.TokenValue;
 import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import dev.usher.membership.mesh.TestMeshAuthority;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -225,9 +226,8 @@ final class ConsoleGateway implements AutoCloseable {
     }
 
     private ChildJvm launch() {
-        var jar = ChildJvm.projectFile("gateway", "target", "usher.jar").toString();
         var file = folder.resolve("gateway.yaml").toString();
-        return new ChildJvm(folder.resolve("gateway.log"), List.of("-Xmx512m", "-jar", jar, "gateway", file));
+        return PackagedTree.startWithFlags(folder.resolve("gateway.log"), "-Xmx512m", "gateway", file);
     }
 
     private void awaitReady() {

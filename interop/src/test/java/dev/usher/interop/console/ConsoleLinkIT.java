@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.foundation.time.Eventually;
 import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -14,7 +15,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -131,10 +131,8 @@ class ConsoleLinkIT extends BrowserTestCase {
     }
 
     private static ChildJvm usher(Path folder, String line) {
-        var jar = ChildJvm.projectFile("gateway", "target", "usher.jar").toString();
-        var words = List.of(line.split(" "));
-        var arguments = new ArrayList<>(List.of("-Xmx256m", "-Djava.io.tmpdir=" + folder, "-jar", jar));
-        arguments.addAll(words);
-        return new ChildJvm(folder.resolve(words.getFirst() + ".log"), arguments);
+        var words = line.split(" ", -1);
+        return PackagedTree.startWithFlags(
+                folder.resolve(words[0] + ".log"), "-Xmx256m -Djava.io.tmpdir=" + folder, words);
     }
 }

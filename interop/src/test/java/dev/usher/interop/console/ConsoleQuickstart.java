@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
 import dev.usher.foundation.time.QuickstartOffsets;
-import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Runs `usher quickstart` by its launcher, on free ports.
+/// Runs `usher quickstart` from the [PackagedTree], on free ports.
 final class ConsoleQuickstart implements AutoCloseable {
 
-    /// The launcher may train its start-up cache first.
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private final ScratchFolder folder = new ScratchFolder();
@@ -53,7 +52,7 @@ final class ConsoleQuickstart implements AutoCloseable {
     }
 
     private Process launch(int offset) throws IOException {
-        var launcher = ChildJvm.projectFile("gateway", "bin", "usher").toString();
+        var launcher = PackagedTree.launcher().toString();
         var process = new ProcessBuilder(
                         launcher, "quickstart", "--port-offset=" + offset, "--data-dir=" + folder.resolve("data"))
                 .redirectErrorStream(true)

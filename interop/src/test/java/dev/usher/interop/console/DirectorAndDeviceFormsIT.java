@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.AriaRole;
-import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,7 +184,7 @@ class DirectorAndDeviceFormsIT extends BrowserTestCase {
                         Files.writeString(folder.resolve("input"), commands).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        builder.environment().put("PATH", ChildJvm.projectFile("gateway", "bin") + ":" + System.getenv("PATH"));
+        builder.environment().put("PATH", PackagedTree.launcher().getParent() + ":" + System.getenv("PATH"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         var shell = builder.start();
         try {

@@ -2,6 +2,7 @@ package dev.usher.interop.console;
 
 import dev.usher.foundation.time.FreePorts;
 import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import dev.usher.membership.app.ManySidecarsProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -114,11 +115,11 @@ final class DirectorFleet implements AutoCloseable {
         if (index == processes.size()) {
             var main = ManySidecarsProcess.class;
             var testClasses = main.getProtectionDomain().getCodeSource().getLocation();
-            var classPath = ChildJvm.projectFile("gateway", "target", "usher.jar") + ":"
-                    + Path.of(URI.create(testClasses.toString()));
-            processes.add(new ChildJvm(
+            processes.add(PackagedTree.startSidecarProgram(
                     folder.resolve("sidecars-" + index + ".log"),
-                    List.of("-Xmx384m", "-cp", classPath, main.getName())));
+                    "-Xmx384m",
+                    Path.of(URI.create(testClasses.toString())),
+                    main));
         }
         return processes.get(index);
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.usher.foundation.time.FreePorts;
-import dev.usher.interop.ChildJvm;
+import dev.usher.interop.PackagedTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -105,11 +105,9 @@ class SingleSignOnIT extends BrowserTestCase {
     }
 
     private Process usher(Path home, String... arguments) throws IOException {
-        var builder = new ProcessBuilder(
-                ChildJvm.projectFile("gateway", "bin", "usher").toString());
+        var builder = new ProcessBuilder(PackagedTree.launcher().toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return start(builder);
     }
 
