@@ -1,12 +1,15 @@
 # Read by the launcher: chooses the JVM flags that differ by command and by machine. Those of all processes are in jvm.options.
 # shellcheck shell=bash disable=SC2034,SC2154 # The variables are shared with the launcher.
 
+# Sets the array `words`. It uses no here-string, for which bash before 5.1 needs a writable temporary folder.
+split_into_words() { read -ra words < <(printf '%s\n' "$1"); }
+
 # Sets `own` to the operator's JVM flags, with those of the files that they name. Java lets the flags of this script win.
 read_own_flags() {
   local word words line
   own=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} "
   if [[ $own == *@* || $own == *VMOptionsFile=* ]]; then
-    read -ra words <<<"${own//[\"\'$'\n']/ }"
+    split_into_words "${own//[\"\'$'\n']/ }"
     for word in "${words[@]}"; do
       word=${word/#-XX:VMOptionsFile=/@}
       [[ $word == @* && -f ${word#@} ]] || continue
@@ -36,8 +39,8 @@ large_machine() {
 
 # Whether the heap may reach 8 GiB, with several processors. Java is asked, as it knows the container's limits.
 large_heap() {
-  local word words sizes=(-XX:+PrintCommandLineFlags) sizing="^($largest_heap|-XX:(MaxRAM|ActiveProcessorCount)=)"
-  read -ra words <<<"- $own"
+  local word words sizes=(-XX:+IgnoreUnrecognizedVMOptions -XX:+PrintCommandLineFlags) sizing="^($largest_heap|-XX:(MaxRAM|ActiveProcessorCount)=)"
+  split_into_words "- $own"
   for word in "${words[@]}"; do
     if [[ $word =~ $sizing ]]; then sizes+=("$word"); fi
   done
@@ -106,7 +109,7 @@ compile_little=(
 #
 # ArchiveRelocationMode=0 maps the cache at its preferred address. By default Java maps it at a random address and so modifies
 # nearly all of its pages, 60 MiB that processes cannot share; with it a sidecar needs 27 MiB less. If the address is taken, Java
-# relocates the cache anyway; a JVM that does not know the flag ignores it.
+# relocates the cache anyway.
 role_flags() {
   case $1 in
     gateway | sidecar)
@@ -133,7 +136,7 @@ role_flags() {
   fi
   if [[ $1 == gateway || $1 == sidecar || $1 == command ]] && trained "$cache" && [[ -s $cache ]]; then
     flags+=(-XX:AOTCache="$cache" -Xlog:aot=off -Xlog:cds=off)
-    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+    flags+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
     if [[ $1 == command ]]; then
       classpath=$cache.jar
       flags+=(-XX:-AOTReplayTraining)
@@ -143,5 +146,8 @@ role_flags() {
       esac
     fi
   fi
+  # A container with a read-only root has no writable /tmp, but it has shared memory. Commands follow the same rule, and so
+  # find the gateway's socket there.
+  if [[ ! -w /tmp && -w /dev/shm ]] && ! operator_sets '-Djava\.io\.tmpdir='; then flags+=(-Djava.io.tmpdir=/dev/shm); fi
   flags+=("${tree_flags[@]}" -Dio.netty.leakDetection.level=disabled -Dusher.launcher="$self")
 }

@@ -9,6 +9,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,10 +60,13 @@ public final class EventLoopFactory {
         return new InheritingTransport(sockets, addresses).newVertx(options);
     }
 
-    /// Uses the platform's native transport (epoll).
+    /// Uses the platform's native transport (epoll). Vert.x reads no files of the class path here. Its resolver for
+    /// them
+    /// is turned off, because that creates a temporary folder and so fails with a read-only root.
     private static VertxOptions options(int eventLoops) {
         return new VertxOptions()
                 .setPreferNativeTransport(true)
+                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false))
                 .setBlockedThreadCheckInterval(BLOCKED_THREAD_CHECK_MILLIS)
                 .setEventLoopPoolSize(eventLoops)
                 .setWorkerPoolSize(WORKERS)

@@ -11,7 +11,14 @@ import java.util.Comparator;
 public record TemporaryFolder(Path path) implements AutoCloseable {
 
     public static TemporaryFolder create(String prefix) throws IOException {
-        return new TemporaryFolder(Files.createTempDirectory(prefix));
+        try {
+            return new TemporaryFolder(Files.createTempDirectory(prefix));
+        } catch (IOException problem) {
+            throw new IOException(
+                    "java.io.tmpdir: " + System.getProperty("java.io.tmpdir")
+                            + " (expected: a writable folder; JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER names another)",
+                    problem);
+        }
     }
 
     @Override
