@@ -7,6 +7,7 @@ import dev.usher.foundation.log.FatalErrors;
 import dev.usher.foundation.systemd.SystemdNotifier;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.CommandErrors;
+import dev.usher.gateway.app.process.JavaFlags;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.process.ProgramFingerprint;
@@ -180,6 +181,7 @@ final class GatewayCommand extends BaseCommand {
         var watcher = new ConfigurationFileWatcher(file);
         var configuration = load(file);
         prepareProcess(file, configuration);
+        JavaFlags.warnOfIgnoredFlags();
         flags.notes()
                 .forEach(
                         note -> System.getLogger(GatewayCommand.class.getName()).log(System.Logger.Level.INFO, note));

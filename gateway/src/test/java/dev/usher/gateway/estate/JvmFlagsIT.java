@@ -59,6 +59,23 @@ class JvmFlagsIT {
     }
 
     @Test
+    void aFlagThatJavaLacksIsNamedAndStopsNoStart() throws IOException {
+        try (var gateway = new ReplaceableGateway(folder);
+                var process = new LauncherCopy(folder)
+                        .start(
+                                "JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=10 -XX:+RemovedTuning",
+                                "gateway",
+                                gateway.file.toString())) {
+            gateway.awaitServing(process);
+
+            assertThat(process.awaitOutput("has no effect").lines().filter(line -> line.contains("has no effect")))
+                    .singleElement()
+                    .asString()
+                    .contains("JAVA_TOOL_OPTIONS: -XX:+RemovedTuning has no effect");
+        }
+    }
+
+    @Test
     @Tag("soak")
     void aTrainingThatEndsEarlyIsReported() throws IOException {
         var launcher = new LauncherCopy(folder);

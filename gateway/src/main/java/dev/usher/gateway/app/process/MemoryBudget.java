@@ -1,8 +1,6 @@
 package dev.usher.gateway.app.process;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
-import com.sun.management.VMOption;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.gateway.core.model.PasswordHash;
 import java.io.IOException;
@@ -27,17 +25,14 @@ public record MemoryBudget(long heapBytes, long directBytes, long totalBytes) {
     private static final long LOOP_BYTES_MIN = 12 << 20;
 
     public static MemoryBudget ofThisProcess() {
-        var flags = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         long heap = Runtime.getRuntime().maxMemory();
-        long direct = Long.parseLong(flags.getVMOption("MaxDirectMemorySize").getValue());
+        long direct = JavaFlags.givenNumber("MaxDirectMemorySize").orElse(0);
         if (direct > 0) {
             // The operator has divided the memory.
             return new MemoryBudget(heap, direct, Long.MAX_VALUE);
         }
-        var stated = flags.getVMOption("MaxRAM");
-        long total = stated.getOrigin() == VMOption.Origin.DEFAULT
-                ? ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
-                : Long.parseLong(stated.getValue());
+        long total = JavaFlags.givenNumber("MaxRAM")
+                .orElseGet(((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())::getTotalMemorySize);
         return new MemoryBudget(heap, heap, total);
     }
 
