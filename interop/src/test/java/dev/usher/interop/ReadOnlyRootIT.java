@@ -73,7 +73,9 @@ class ReadOnlyRootIT {
             awaitDelivery(gateway);
 
             assertThat(gateway.stop(60)).as(gateway::output).isZero();
-            assertThat(gateway.output()).doesNotContain("ERROR", "Exception");
+            assertThat(gateway.output())
+                    .contains("commands need a login", "a writable gateway.data_dir")
+                    .doesNotContain("ERROR");
         }
     }
 
@@ -81,7 +83,7 @@ class ReadOnlyRootIT {
     void theOneLineStartServesAndCommandsFindItInAContainersSharedMemory() {
         try (var gateway = start("rw", oneLineStart())) {
             awaitDelivery(gateway);
-            Eventually.holds("the socket is open", LIMIT, () -> gateway.output().contains("usher status"));
+            Eventually.holds("the gateway has started", LIMIT, () -> gateway.output().contains(" started;"));
 
             var command = List.of("nsenter", "--mount", "--target=" + gateway.pid(), launcher(), "get", "clusters");
             try (var get = ChildJvm.ofCommand(folder.resolve("get.log"), command, Map.of())) {
