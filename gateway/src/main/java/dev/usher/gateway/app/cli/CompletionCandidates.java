@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -100,6 +101,9 @@ public final class CompletionCandidates {
         if (argument.type().isEnum()) {
             return Stream.of(argument.type().getEnumConstants())
                     .map(value -> value.toString().toLowerCase(Locale.ROOT));
+        }
+        if (argument.completionCandidates() != null) {
+            return StreamSupport.stream(argument.completionCandidates().spliterator(), false);
         }
         var context = ((BaseCommand) command.root().userObject()).context();
         return switch (argument.paramLabel()) {

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.command;
 
+import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.AccessTokenCommands;
 import dev.usher.gateway.app.cli.BaseCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
@@ -7,15 +8,19 @@ import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.control.token.AccessTokenRequestBody.Validity;
 import dev.usher.gateway.control.token.AccessTokenRules;
 import dev.usher.gateway.core.model.Permission;
+import dev.usher.gateway.core.model.Role;
 import dev.usher.gateway.core.model.TokenValue;
 import io.vertx.core.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /// `usher token …`: creates, lists and revokes access tokens.
 @Command(
@@ -31,6 +36,23 @@ import picocli.CommandLine.Parameters;
             AccessTokenCommands.Revoke.class
         })
 public final class TokenCommand extends BaseCommand.Group {
+
+    /// Lists and parses the values of `--permission`. A role keeps its name in the printed entry.
+    static final class PermissionWords implements ITypeConverter<String>, Iterable<String> {
+        @Override
+        public String convert(String typed) {
+            return Role.withPermissionNames().stream()
+                    .filter(TypedText.keyword(typed)::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new TypeConversionException(typed + " (expected: " + String.join(", ", this) + ")"));
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return Role.withPermissionNames().iterator();
+        }
+    }
 
     /// `usher token new`: generates a token offline, with its entry for the configuration file.
     @Command(
@@ -83,9 +105,11 @@ public final class TokenCommand extends BaseCommand.Group {
                 preprocessor = TypedArguments.CommaList.class,
                 split = ",",
                 paramLabel = "PERMISSION",
-                description = "With --api: ${COMPLETION-CANDIDATES}. Default: those to read.")
-        private List<Permission> permissions =
-                List.of(Permission.CLUSTER_READ, Permission.DIRECTOR_READ, Permission.DEVICE_READ);
+                converter = PermissionWords.class,
+                completionCandidates = PermissionWords.class,
+                description = "With --api, a role or a permission: ${COMPLETION-CANDIDATES}. Default: those to read.")
+        private List<String> permissions =
+                Role.VIEWER.permissions().stream().map(Permission::name).toList();
 
         @Override
         public Integer call() {

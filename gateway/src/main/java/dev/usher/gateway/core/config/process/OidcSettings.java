@@ -38,7 +38,8 @@ public record OidcSettings(
         static final Section<GroupPermissions> KEYS = Section.of(
                 GroupPermissions.class,
                 nonBlank("name").required().doc("The group, exactly as the provider names it."),
-                ApiTokenSettings.PERMISSIONS.doc("What its members may do."));
+                ApiTokenSettings.PERMISSIONS.doc(
+                        "What its members may do, with the same roles and permissions as for API tokens."));
 
         public GroupPermissions {
             permissions = Set.copyOf(permissions);

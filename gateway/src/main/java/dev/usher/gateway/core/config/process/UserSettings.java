@@ -26,7 +26,8 @@ public record UserSettings(String email, PasswordHash hash, Set<Permission> perm
                     .secret()
                     .in("hash")
                     .doc("The output of `usher password`, or `${file:path}` or `${env:NAME}` with it."),
-            ApiTokenSettings.PERMISSIONS.doc("What the user may do, with the same permissions as for API tokens."));
+            ApiTokenSettings.PERMISSIONS.doc(
+                    "What the user may do, with the same roles and permissions as for API tokens."));
 
     public UserSettings {
         permissions = Set.copyOf(permissions);
