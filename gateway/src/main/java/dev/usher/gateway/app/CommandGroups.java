@@ -20,7 +20,7 @@ final class CommandGroups {
             new Job("Run", "gateway quickstart sidecar validate reload spool store"),
             new Job("Change stored objects", "create edit sources delete apply diff revert export import rotate"),
             new Job("Log in", "login logout context end-sessions"),
-            new Job("Set up", "token password certificate enrolment-key download-config schema completion"));
+            new Job("Set up", "init token password certificate enrolment-key download-config schema completion"));
 
     private CommandGroups() {}
 

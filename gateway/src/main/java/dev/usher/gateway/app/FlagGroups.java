@@ -2,9 +2,11 @@ package dev.usher.gateway.app;
 
 import dev.usher.gateway.app.cli.ApiCommand;
 import dev.usher.gateway.app.cli.OutputCommand;
+import dev.usher.gateway.app.setup.InitCommand;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -15,15 +17,18 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class FlagGroups {
     private record Job(String heading, String flags) {}
 
+    /// The flags of `usher gateway` and `usher init`. Each command lists those that it has.
     private static final List<Job> GATEWAY_JOBS = List.of(
-            new Job("Senders", "--listen --protocol --allow --ingest"),
-            new Job("TLS from senders", "--tls-certificate --tls-key --tls-client-ca"),
-            new Job("Directors", "--to --discover --director-protocol --director-framing --hash-on"),
+            new Job("Senders", "--listen --protocol --syslog --allow --ingest --expires"),
+            new Job("TLS from senders", "--host --tls-certificate --tls-key --tls-client-ca"),
+            new Job(
+                    "Directors",
+                    "--to --discover --otlp-grpc-port --director-protocol --director-framing --source-address --hash-on"),
             new Job("TLS to Directors", "--to-tls --to-ca --to-server-name"),
             new Job("Requests to Directors", "--to-host --to-header --response-timeout"),
             new Job("Health checks", "--health-check --health-path --health-port"),
             new Job("Spool", "--spool --spool-size"),
-            new Job("The gateway itself", "--admin --print --takeover"));
+            new Job("The gateway itself", "--store --admin --dir --print --takeover"));
 
     private FlagGroups() {}
 
@@ -43,8 +48,13 @@ public final class FlagGroups {
         var remaining = new ArrayList<>(command.options());
         remaining.removeAll(shared);
         var text = new StringBuilder();
-        for (var job : command.userObject() instanceof GatewayCommand ? GATEWAY_JOBS : List.<Job>of()) {
-            var flags = Stream.of(job.flags.split(" ")).map(command::findOption).toList();
+        boolean describesGateway =
+                command.userObject() instanceof GatewayCommand || command.userObject() instanceof InitCommand;
+        for (var job : describesGateway ? GATEWAY_JOBS : List.<Job>of()) {
+            var flags = Stream.of(job.flags.split(" "))
+                    .map(command::findOption)
+                    .filter(Objects::nonNull)
+                    .toList();
             remaining.removeAll(flags);
             text.append(section(help, job.heading, flags));
         }

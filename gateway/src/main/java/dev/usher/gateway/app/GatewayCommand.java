@@ -17,6 +17,8 @@ import dev.usher.gateway.app.process.SuccessorPriority;
 import dev.usher.gateway.app.process.TemporaryFolder;
 import dev.usher.gateway.app.reload.ConfigurationFileWatcher;
 import dev.usher.gateway.app.reload.SourceFileWatcher;
+import dev.usher.gateway.app.setup.GatewayFlags;
+import dev.usher.gateway.app.setup.SpoolFlags;
 import dev.usher.gateway.app.takeover.CommandSocket;
 import dev.usher.gateway.app.takeover.CommandSocketClient;
 import dev.usher.gateway.app.warmup.WarmUp;
@@ -45,7 +47,8 @@ import picocli.CommandLine.Parameters;
             "Runs a gateway until SIGTERM or Ctrl-C; requests in flight may then finish.",
             "Changes of FILE are applied automatically, and on SIGHUP.",
             "Without a file: usher gateway --listen :4318 --to host-1:4318,host-2:4318",
-            "For syslog by TCP, add: --protocol syslog --director-framing lf"
+            "For syslog by TCP, add: --protocol syslog --director-framing lf",
+            "usher init takes the same flags, and writes a file with TLS and a token."
         })
 final class GatewayCommand extends BaseCommand {
 
@@ -61,6 +64,9 @@ final class GatewayCommand extends BaseCommand {
     @Mixin
     private GatewayFlags flags = new GatewayFlags();
 
+    @Option(names = "--print", description = "Prints the file that the other flags stand for, and starts nothing.")
+    private boolean print;
+
     @Option(
             names = "--takeover",
             description = "With FILE: replaces any gateway that runs with the same name and data_dir: gets its"
@@ -74,7 +80,7 @@ final class GatewayCommand extends BaseCommand {
                 && typed.matchedOptions().stream().anyMatch(GatewayCommand::replacesFile)
                 && !isFile(givenFile)) {
             var word = typed.matchedPositional(0).originalStringValues().getFirst();
-            if (flags.spool.folder != null
+            if (flags.spoolFolder() != null
                     && typed.originalArgs().indexOf(word)
                             == typed.originalArgs().indexOf("--spool") + 2) {
                 throw wrongUsage(word + ": unexpected argument (expected: " + SpoolFlags.EXPECTED + ")");
@@ -108,17 +114,18 @@ final class GatewayCommand extends BaseCommand {
         } catch (IllegalArgumentException problem) {
             throw wrongUsage(String.valueOf(problem.getMessage()));
         }
-        if (flags.print) {
+        if (print) {
             flags.notes().forEach(note -> err().println("note: " + note));
             out().print(yaml);
             out().flush();
             return 0;
         }
-        try (var _ = flags.spool.folder == null ? null : lock(flags.spool.folder);
+        var spool = flags.spoolFolder();
+        try (var _ = spool == null ? null : lock(spool);
                 var folder = TemporaryFolder.create("usher-")) {
             return run(Files.writeString(folder.path().resolve("gateway.yaml"), yaml), folder::close);
         } catch (ConfigException problem) {
-            throw wrongUsage(GatewayFlags.describe(problem));
+            throw wrongUsage(GatewayFlags.describe(problem.mistakes()));
         } catch (IOException | UncheckedIOException problem) {
             throw new IOException(GatewayFlags.withFlags(String.valueOf(problem.getMessage())), problem);
         }
@@ -201,7 +208,7 @@ final class GatewayCommand extends BaseCommand {
                     startupSockets,
                     this::printFirstUser,
                     stop::register,
-                    givenFile == null && flags.spool.folder == null);
+                    givenFile == null && flags.spoolFolder() == null);
             var gateway = Gateway.start(options, context().ticker());
             // Before a predecessor lets go of its sockets.
             FatalErrors.started();

@@ -31,6 +31,7 @@ import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.MemoryBudget;
 import dev.usher.gateway.app.quickstart.ExitWhenQuickstartEnds;
 import dev.usher.gateway.app.quickstart.QuickstartCommand;
+import dev.usher.gateway.app.setup.InitCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
@@ -107,6 +108,7 @@ public final class Usher extends BaseCommand.Group {
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         var local = List.of(
                 new GatewayCommand(),
+                new InitCommand(),
                 new ReloadCommand(),
                 new SidecarCommand(),
                 new QuickstartCommand(),

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.cli;
 
 import io.vertx.core.json.JsonObject;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -55,13 +56,26 @@ public final class JsonToYaml {
     /// Keys repeat in a long list. There are no more than the converted object has.
     private final Map<String, ScalarEvent> keys = new HashMap<>();
 
-    private JsonToYaml() {}
+    private final FlowStyle collectionStyle;
 
-    public static String convert(JsonObject object) {
-        return new JsonToYaml().document(object);
+    private JsonToYaml(FlowStyle collectionStyle) {
+        this.collectionStyle = collectionStyle;
     }
 
-    private String document(JsonObject object) {
+    public static String convert(JsonObject object) {
+        return new JsonToYaml(FlowStyle.BLOCK).document(object);
+    }
+
+    /// Converts a scalar, a list or an object to one line, as in `{name: main, ports: [1, 2]}`.
+    public static String inline(@Nullable Object value) {
+        // Inside a list, the emitter gives a scalar neither a block style nor the end marker of a document.
+        var line = new JsonToYaml(FlowStyle.FLOW)
+                .document(Collections.singletonList(value))
+                .strip();
+        return line.substring(1, line.length() - 1);
+    }
+
+    private String document(Object object) {
         emitter.emit(new StreamStartEvent());
         emitter.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
         emit(object);
@@ -72,14 +86,14 @@ public final class JsonToYaml {
 
     private void emit(@Nullable Object value) {
         if (value instanceof JsonObject object) {
-            emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+            emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, collectionStyle));
             for (var entry : object) {
                 emitter.emit(keys.computeIfAbsent(entry.getKey(), JsonToYaml::scalar));
                 emit(entry.getValue());
             }
             emitter.emit(new MappingEndEvent());
         } else if (value instanceof Iterable<?> items) {
-            emitter.emit(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+            emitter.emit(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, collectionStyle));
             items.forEach(this::emit);
             emitter.emit(new SequenceEndEvent());
         } else {

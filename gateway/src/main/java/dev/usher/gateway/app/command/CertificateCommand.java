@@ -36,9 +36,10 @@ import picocli.CommandLine.TypeConversionException;
             CertificateCommand.ForCluster.class
         })
 public final class CertificateCommand extends BaseCommand.Group {
+    public static final String AUTHORITY_NAME = "Usher private CA";
     private static final String AUTHORITY = "ca";
-    private static final int DAYS_DEFAULT = 365;
-    private static final int DAYS_MAX = 3650;
+    public static final int DAYS_DEFAULT = 365;
+    public static final int DAYS_MAX = 3650;
 
     /// A command that writes `NAME.crt` and `NAME.key`.
     abstract static class WritingCommand extends BaseCommand {
@@ -97,7 +98,7 @@ public final class CertificateCommand extends BaseCommand.Group {
 
         @Override
         public Integer call() throws GeneralSecurityException, IOException {
-            return write(AUTHORITY, validity().generator().authority("Usher private CA"));
+            return write(AUTHORITY, validity().generator().authority(AUTHORITY_NAME));
         }
     }
 
@@ -178,7 +179,8 @@ public final class CertificateCommand extends BaseCommand.Group {
         }
     }
 
-    private static final class HostConverter implements ITypeConverter<String> {
+    /// Parses a host name or an IP address for a certificate.
+    public static final class HostConverter implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
             try {

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the files and folders of a configuration that a start could not use, and creates none. It does not check
 /// permissions to write, as the service may run as another user.
-final class PathCheck {
+public final class PathCheck {
 
     private PathCheck() {}
 
-    static List<String> problems(GatewayConfiguration configuration) {
+    public static List<String> problems(GatewayConfiguration configuration) {
         var problems = new ArrayList<String>();
         checkFolder("gateway.data_dir", configuration.gateway().dataDir(), problems);
         for (var listener : configuration.listeners()) {

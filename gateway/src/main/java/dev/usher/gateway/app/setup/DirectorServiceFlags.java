@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.setup;
 
 import dev.usher.foundation.address.NameSyntax;
 import dev.usher.foundation.configreader.TypedText;
@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags of `usher gateway` that say how it speaks to its Directors: the settings of the pool's one service.
+/// The flags that say how a gateway speaks to its Directors: the settings of the pool's service.
 final class DirectorServiceFlags {
     private static final Pattern HEADER = Pattern.compile("(?s)([^:=]*)[:=](.*)");
 
@@ -66,13 +67,19 @@ final class DirectorServiceFlags {
         return host != null ? "--to-host" : headers.isEmpty() ? null : "--to-header";
     }
 
-    /// Empty if all have their defaults.
-    JsonObject settings(List<String> directors) {
+    boolean setsHeaders() {
+        return !headers.isEmpty();
+    }
+
+    /// The service's section of the file, which is empty if all settings have their defaults.
+    ///
+    /// @param paths gives the text for a path in the file
+    JsonObject settings(List<String> directors, Function<Path, String> paths) {
         var settings = new JsonObject();
         if (connectsWithTls(directors)) {
             var tls = JsonObject.of("enabled", true);
             if (authority != null) {
-                tls.put("ca", "${file:" + authority.toAbsolutePath() + "}");
+                tls.put("ca", "${file:" + paths.apply(authority) + "}");
             }
             settings.put("tls", serverName == null ? tls : tls.put("server_name", serverName));
         }
@@ -83,7 +90,7 @@ final class DirectorServiceFlags {
         if (host != null || path != null) {
             settings.put("host", Objects.requireNonNullElse(host, "director"));
         }
-        return headers.isEmpty() ? settings : settings.put("headers", JsonObject.of("set", headersByName()));
+        return headers.isEmpty() ? settings : settings.put("headers", JsonObject.of("set", headersByName(paths)));
     }
 
     private static @Nullable PathPrefix path(List<String> directors) {
@@ -101,7 +108,7 @@ final class DirectorServiceFlags {
     }
 
     /// Mistakes show no value, which may be a secret.
-    private JsonObject headersByName() {
+    private JsonObject headersByName(Function<Path, String> paths) {
         var byName = new JsonObject();
         for (var header : headers) {
             var parts = HEADER.matcher(header);
@@ -112,15 +119,15 @@ final class DirectorServiceFlags {
             if (byName.containsKey(name)) {
                 throw new IllegalArgumentException("--to-header: " + name + " twice (expected: each header once)");
             }
-            byName.put(name, withAbsoluteFiles(parts.group(2).strip()));
+            byName.put(
+                    name, withFilesFrom(paths.apply(Path.of("")), parts.group(2).strip()));
         }
         return byName;
     }
 
-    /// The equivalent file lies in another folder than the working directory.
-    private static String withAbsoluteFiles(String value) {
-        return RELATIVE_FILE
-                .matcher(value)
-                .replaceAll(Matcher.quoteReplacement("${file:" + Path.of("").toAbsolutePath() + "/"));
+    /// Puts the working directory before the relative path of each reference, because the file may lie in another
+    /// folder.
+    private static String withFilesFrom(String workingDirectory, String value) {
+        return RELATIVE_FILE.matcher(value).replaceAll(Matcher.quoteReplacement("${file:" + workingDirectory + "/"));
     }
 }

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app.quickstart;
+package dev.usher.gateway.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.setup;
 
 import dev.usher.foundation.configreader.TypedText;
 import io.vertx.core.json.JsonObject;
@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags of `usher gateway` that give its listener a spool.
-final class SpoolFlags {
-    static final String EXPECTED = "a folder and a size as --spool DIR --spool-size 10GiB";
+/// The flags that give a listener a spool.
+public final class SpoolFlags {
+    public static final String EXPECTED = "a folder and a size as --spool DIR --spool-size 10GiB";
 
     private static final Pattern SETTING = Pattern.compile(
             "(?i)(.*[:,= ])?\\d[\\d.,]* ?([kmgt]i?b?|b|%|s|min|h|hours?|d|days?)|\\d+|true|false|on|off|yes|no|none");
@@ -36,11 +36,18 @@ final class SpoolFlags {
         return SETTING.matcher(TypedText.strip(word.toString())).matches();
     }
 
-    /// A folder that exists may hold messages, so it is used whatever its name.
-    void check() {
+    boolean hasSize() {
+        return size != null;
+    }
+
+    void checkSizeHasFolder() {
         if (folder == null && size != null) {
             throw new IllegalArgumentException("--spool-size: " + size + " (expected: together with --spool DIR)");
         }
+    }
+
+    /// A folder that exists may hold messages, so it is used whatever its name.
+    void check() {
         if (folder != null && looksLikeSetting(folder) && !Files.isDirectory(folder)) {
             throw new IllegalArgumentException("--spool: " + folder + " (expected: " + EXPECTED
                     + "; if this is the folder's name, create it first)");

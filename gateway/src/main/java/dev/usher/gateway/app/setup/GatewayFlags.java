@@ -1,6 +1,5 @@
-package dev.usher.gateway.app;
+package dev.usher.gateway.app.setup;
 
-import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.configreader.ConfigException;
 import dev.usher.foundation.configreader.ConfigMistake;
 import dev.usher.foundation.configreader.DurationAndSizeFormat;
@@ -9,24 +8,18 @@ import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.JsonToYaml;
 import dev.usher.gateway.app.cli.TypedArguments;
 import dev.usher.gateway.core.config.GatewayConfiguration;
-import dev.usher.gateway.core.config.cluster.DirectorAddress;
-import dev.usher.gateway.core.config.cluster.PoolKeys;
 import dev.usher.gateway.core.config.listener.DirectorProtocol;
 import dev.usher.gateway.core.config.listener.ListenerKind;
-import dev.usher.gateway.core.model.ClusterName;
-import dev.usher.gateway.core.model.DirectorName;
-import dev.usher.gateway.core.model.ServiceName;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -34,9 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/// The flags of `usher gateway` that stand for a file with one listener and one pool. The file's reader checks them.
-final class GatewayFlags {
-    private static final ClusterName POOL = new ClusterName("collectors");
+/// The flags of `usher gateway` and `usher init` that stand for a file with one listener and one pool. The file's
+/// reader checks their values.
+public final class GatewayFlags {
+    static final String OTLP_GRPC = "otlp_grpc";
 
     /// The flag behind each part of a key path.
     private static final Map<String, String> FLAGS = Map.ofEntries(
@@ -62,7 +56,9 @@ final class GatewayFlags {
             Map.entry("discover", "--discover"),
             Map.entry("timeouts.response", "--response-timeout"),
             Map.entry("spool.size", "--spool-size"),
-            Map.entry("data_dir", "--spool"));
+            Map.entry("data_dir", "--spool"),
+            Map.entry("store.url", "--store"),
+            Map.entry("source_address", "--source-address"));
 
     /// Reads the word as a file does.
     static final class DirectorProtocolWord implements ITypeConverter<DirectorProtocol> {
@@ -81,30 +77,15 @@ final class GatewayFlags {
             names = "--listen",
             paramLabel = "ADDRESS",
             description = "Where to accept traffic, as HOST:PORT, :PORT or PORT.")
-    private @Nullable String listen;
-
-    @Option(
-            names = "--to",
-            preprocessor = TypedArguments.CommaList.class,
-            split = ",",
-            paramLabel = "HOST:PORT",
-            description = "The Directors, 1 to " + PoolKeys.SIZE_MAX
-                    + "; also as http:// or https:// URLs, whose path is put before that of each request.")
-    private List<String> directors = new ArrayList<>();
-
-    @Option(
-            names = "--discover",
-            paramLabel = "NAME",
-            description = "In place of --to: finds the Directors in DNS, by the addresses of NAME:PORT, or by the SRV"
-                    + " records of a name that begins with _.")
-    private @Nullable String discover;
+    @Nullable
+    String listen;
 
     @Option(
             names = "--protocol",
             paramLabel = "PROTOCOL",
             description = "What senders speak: http (default) or grpc, which are the same; tcp; syslog by TCP;"
                     + " udp; or flow for NetFlow, IPFIX and sFlow.")
-    private ListenerKind protocol = ListenerKind.HTTP;
+    ListenerKind protocol = ListenerKind.HTTP;
 
     @Option(
             names = "--director-protocol",
@@ -112,7 +93,8 @@ final class GatewayFlags {
             paramLabel = "PROTOCOL",
             description = "How Directors get the messages of --protocol syslog or udp: otlp_http as OTLP logs, tcp as"
                     + " syslog lines, or udp (only for UDP senders). Default: as they came.")
-    private @Nullable DirectorProtocol directorProtocol;
+    @Nullable
+    DirectorProtocol directorProtocol;
 
     @Option(
             names = "--director-framing",
@@ -120,14 +102,6 @@ final class GatewayFlags {
             description = "How Directors get syslog by TCP: lf (default for UDP senders), octet_counted, nul, or"
                     + " as_received (only for TCP senders, and their default).")
     private @Nullable String directorFraming;
-
-    @Option(
-            names = "--allow",
-            preprocessor = TypedArguments.CommaList.class,
-            split = ",",
-            paramLabel = "SOURCE",
-            description = "Admits only this address, range or CIDR; may be repeated.")
-    private @Nullable List<String> sources;
 
     @Option(
             names = "--ingest",
@@ -141,43 +115,22 @@ final class GatewayFlags {
             names = {"--tls-certificate", "--tls-cert"},
             paramLabel = "FILE",
             description = "The listener's certificate, in PEM.")
-    private @Nullable Path certificate;
+    @Nullable
+    Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of --tls-certificate.")
-    private @Nullable Path key;
+    @Nullable
+    Path key;
 
     @Option(
             names = "--tls-client-ca",
             paramLabel = "FILE",
             description = "Admits only senders with a certificate of this authority.")
-    private @Nullable Path clientAuthority;
+    @Nullable
+    Path clientAuthority;
 
     @Mixin
-    private DirectorServiceFlags to = new DirectorServiceFlags();
-
-    @Option(
-            names = "--hash-on",
-            paramLabel = "KEY",
-            description = "Keeps each source, token, header:NAME or trace_id at one Director.")
-    private @Nullable String hashOn;
-
-    @Option(
-            names = "--health-check",
-            paramLabel = "KIND",
-            description = "How Directors are checked: tcp (default), http, grpc, or none for collectors with only UDP.")
-    private @Nullable String healthCheck;
-
-    @Option(
-            names = "--health-path",
-            paramLabel = "PATH",
-            description = "Checks Directors by an HTTP request for this path.")
-    private @Nullable String healthPath;
-
-    @Option(
-            names = "--health-port",
-            paramLabel = "PORT",
-            description = "The TCP port at which Directors are checked. Default: that of --to.")
-    private @Nullable Integer healthPort;
+    PoolFlags pool = new PoolFlags();
 
     @Mixin
     SpoolFlags spool = new SpoolFlags();
@@ -194,60 +147,73 @@ final class GatewayFlags {
             description = "Serves the console, /metrics and /readyz. Default: 127.0.0.1:8480.")
     private @Nullable String admin;
 
-    @Option(names = "--print", description = "Prints the file that the other flags stand for, and starts nothing.")
-    boolean print;
-
     /// The equivalent file, whose paths are absolute. No load balancer watches `/readyz`, so Ctrl-C does not wait.
     ///
     /// @throws IllegalArgumentException with the flags that are wrong
-    String yaml() {
-        checkCombination();
+    public String yaml() {
+        if (listen == null || !pool.hasDirectors()) {
+            throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
+        }
+        spool.checkSizeHasFolder();
+        checkCombination(listensWithTls());
+        Function<Path, String> absolute = path -> path.toAbsolutePath().toString();
+        var listener = listener();
+        var gateway = new JsonObject();
+        if (spool.folder != null) {
+            listener.put("spool", spool.settings());
+            gateway.put("data_dir", absolute.apply(spool.folder));
+        }
+        if (listensWithTls()) {
+            listener.put("tls", tls(certificateFiles(absolute), absolute));
+        }
         var yaml = JsonToYaml.convert(withoutNulls(JsonObject.of(
                 "version",
                 1,
                 "gateway",
-                withoutNulls(JsonObject.of(
-                        "data_dir", absolute(spool.folder), "shutdown", JsonObject.of("ready_delay", "0s"))),
+                gateway.put("shutdown", JsonObject.of("ready_delay", "0s")),
                 "admin",
-                admin == null ? null : JsonObject.of("address", admin.replaceFirst("^\\d+$", "127.0.0.1:$0")),
+                admin == null ? null : JsonObject.of("address", adminAddress()),
                 "listeners",
-                List.of(listener()),
+                List.of(listener.mergeIn(routes(JsonObject.of("cluster", PoolFlags.NAME.value())))),
                 "clusters",
-                List.of(pool()))));
+                List.of(pool.settings(service(), absolute)))));
         try {
             GatewayConfiguration.parse("flags", yaml, Path.of(""), System::getenv);
             return yaml;
         } catch (ConfigException problem) {
-            throw new IllegalArgumentException(describe(problem), problem);
+            throw new IllegalArgumentException(describe(problem.mistakes()), problem);
         }
     }
 
+    /// The folder of `--spool`, which is the gateway's `data_dir`; null without that flag.
+    public @Nullable Path spoolFolder() {
+        return spool.folder;
+    }
+
     /// The mistakes of the equivalent file, by their flags.
-    static String describe(ConfigException problem) {
-        return problem.mistakes().stream()
+    public static String describe(List<ConfigMistake> mistakes) {
+        return mistakes.stream()
                 .map(mistake -> flagOf(mistake.path()) + ": " + mistake.problem())
                 .distinct()
                 .collect(Collectors.joining("; "));
     }
 
     /// Puts the flags in place of the keys of addresses.
-    static String withFlags(String problem) {
+    public static String withFlags(String problem) {
         return problem.replace("admin.address", "--admin").replace("listeners[0].address", "--listen");
     }
 
     /// What the log says of these flags at the start.
-    List<String> notes() {
+    public List<String> notes() {
         var notes = new ArrayList<>(spool.notes());
-        if (sendsDatagrams() && healthPort == null && healthCheck == null && healthPath == null) {
+        if (sendsDatagrams() && !pool.hasHealthFlag()) {
             notes.add("health checks connect by TCP; for Directors with only UDP, give --health-check none");
         }
-        if (sendsDatagrams() && checksNothing()) {
+        if (sendsDatagrams() && pool.checksNothing()) {
             notes.add(
                     "a closed UDP port takes a Director out; to notice a dead machine too, use --health-port instead");
         }
-        if (relaysSyslogAsItIs()
-                && directors.stream()
-                        .anyMatch(url -> DirectorAddress.forbidsTls(url) || DirectorAddress.needsTls(url))) {
+        if (relaysSyslogAsItIs() && pool.hasUrls()) {
             notes.add("--to has URLs, but Directors get no HTTP; for OTLP logs, give --director-protocol otlp_http");
         }
         if (protocol == ListenerKind.FLOW) {
@@ -258,37 +224,27 @@ final class GatewayFlags {
     }
 
     /// Whether [#notes] has this warning about the equivalent file, which no flag could avoid.
-    static boolean isNoted(ConfigMistake warning) {
+    public static boolean isNoted(ConfigMistake warning) {
         return warning.path().equals("listeners[0].flow");
-    }
-
-    private boolean checksNothing() {
-        return healthCheck != null && TypedText.keyword(healthCheck).equals("none");
     }
 
     private boolean sendsDatagrams() {
         return isUdp() && (directorProtocol == null || directorProtocol == DirectorProtocol.UDP);
     }
 
-    private boolean isUdp() {
+    boolean isUdp() {
         return protocol == ListenerKind.UDP || protocol == ListenerKind.FLOW;
     }
 
-    private boolean listensWithTls() {
+    boolean listensWithTls() {
         return certificate != null || key != null || clientAuthority != null;
     }
 
-    private boolean connectsWithTls() {
-        return to.connectsWithTls(directors);
-    }
-
-    private void checkCombination() {
-        if (listen == null || (directors.isEmpty() && discover == null)) {
-            throw new IllegalArgumentException("missing: FILE, or both --listen and --to (or --discover)");
-        }
-        if (discover != null && !directors.isEmpty()) {
-            throw new IllegalArgumentException("--discover: " + discover + " with --to (expected: only one of them)");
-        }
+    /// Refuses flags that contradict each other.
+    ///
+    /// @param listenerHasTls whether the listener is to get a certificate
+    void checkCombination(boolean listenerHasTls) {
+        pool.check();
         spool.check();
         checkDirectorProtocol();
         if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
@@ -300,24 +256,21 @@ final class GatewayFlags {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: http or grpc with " + forRequests + ")");
         }
-        if (checksNothing() && (healthPath != null || healthPort != null)) {
-            throw new IllegalArgumentException(
-                    "--health-check: none (expected: another check with --health-path or --health-port)");
-        }
-        if (directors.stream().anyMatch(DirectorAddress::forbidsTls) && connectsWithTls()) {
-            throw new IllegalArgumentException("--to: http:// with TLS (expected: TLS to all Directors or to none)");
+        if (pool.grpcPort != null && (protocol != ListenerKind.HTTP || !passes(OTLP_GRPC))) {
+            throw new IllegalArgumentException("--otlp-grpc-port: " + pool.grpcPort
+                    + " (expected: with --protocol http, and with otlp_grpc in any --ingest)");
         }
         if (directorFraming != null && (!mayBeSyslog() || sendsDatagrams())) {
             throw new IllegalArgumentException("--director-framing: " + directorFraming
                     + " (expected: together with --protocol syslog, or with --protocol udp --director-protocol tcp)");
         }
-        if ((isUdp() && listensWithTls()) || (sendsDatagrams() && connectsWithTls())) {
+        if ((isUdp() && listenerHasTls) || (sendsDatagrams() && pool.connectsWithTls())) {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " with a TLS flag (expected: no TLS with datagrams)");
         }
     }
 
-    private boolean mayBeSyslog() {
+    boolean mayBeSyslog() {
         return protocol == ListenerKind.SYSLOG || protocol == ListenerKind.UDP;
     }
 
@@ -330,7 +283,7 @@ final class GatewayFlags {
             throw new IllegalArgumentException(
                     "--protocol: " + service() + " (expected: syslog or udp with --director-protocol)");
         }
-        var forRequests = to.flagForRequests(directors);
+        var forRequests = pool.serviceFlagForRequests();
         if (forRequests != null && relaysSyslogAsItIs()) {
             throw new IllegalArgumentException("--protocol: " + service() + " (expected: http or grpc with "
                     + forRequests + "); to send syslog as OTLP logs, give --director-protocol otlp_http");
@@ -342,13 +295,13 @@ final class GatewayFlags {
         if (responseTimeout != null) {
             return "--response-timeout";
         }
-        if (hashOn != null && !TypedText.keyword(hashOn).equals("source")) {
-            return "--hash-on " + hashOn;
+        if (pool.hashOn != null && !TypedText.keyword(pool.hashOn).equals("source")) {
+            return "--hash-on " + pool.hashOn;
         }
         if (ingest != null) {
             return "--ingest";
         }
-        return mayBeSyslog() ? null : to.flagForRequests(directors);
+        return mayBeSyslog() ? null : pool.serviceFlagForRequests();
     }
 
     private static String flagOf(String path) {
@@ -359,13 +312,13 @@ final class GatewayFlags {
                 .orElse(path.contains("directors") ? "--to" : path);
     }
 
-    private String service() {
+    String service() {
         return protocol.name().toLowerCase(Locale.ROOT);
     }
 
-    private JsonObject listener() {
-        var address = TypedText.strip(Objects.requireNonNull(listen)).replaceFirst("^\\d+$", ":$0");
-        var listener = JsonObject.of("name", service(), "address", address)
+    /// The listener's section of the file, without its TLS, its spool and its routes.
+    JsonObject listener() {
+        var listener = JsonObject.of("name", service(), "address", withHost(Objects.requireNonNull(listen)))
                 .mergeIn(
                         switch (protocol) {
                             case HTTP, GRPC -> JsonObject.of("protocol", "http");
@@ -379,95 +332,74 @@ final class GatewayFlags {
         if (directorFraming != null) {
             listener.put("director_framing", directorFraming);
         }
-        if (spool.folder != null) {
-            listener.put("spool", spool.settings());
-        }
         if (responseTimeout != null) {
             listener.put("timeouts", JsonObject.of("response", DurationAndSizeFormat.format(responseTimeout)));
         }
-        if (listensWithTls()) {
-            var files = JsonObject.of("cert_file", absolute(certificate), "key_file", absolute(key));
-            listener.put(
-                    "tls",
-                    withoutNulls(JsonObject.of(
-                            "certificates", List.of(files), "client_ca_file", absolute(clientAuthority))));
-        }
-        var target = JsonObject.of("cluster", POOL.value(), "service", service());
-        return ingest == null
-                ? listener.put("target", target)
-                : listener.put(
-                        "routes", List.of(JsonObject.of("match", JsonObject.of("ingest", ingest), "target", target)));
+        return listener;
     }
 
-    private JsonObject pool() {
-        var check = Objects.requireNonNullElse(healthCheck, healthPath == null ? "tcp" : "http");
-        var seen = new HashSet<DirectorName>();
-        var pool = JsonObject.of("name", POOL.value(), "type", "pool")
-                .put(
-                        "directors",
-                        directors.stream()
-                                .map(TypedText::strip)
-                                .map(text -> director(text, seen))
-                                .toList())
-                .put("health", withoutNulls(JsonObject.of("check", check, "path", healthPath, "port", healthPort)));
-        if (discover != null) {
-            pool.remove("directors");
-            pool.put("discover", discovery(TypedText.strip(discover)));
-        }
-        if (sources != null) {
-            pool.put("access", JsonObject.of("restriction", JsonObject.of("enabled", true, "sources", sources)));
-        }
-        if (hashOn != null) {
-            pool.put("balancing", JsonObject.of("policy", "consistent_hash", "hash_on", hashOn));
-        }
-        var settings = to.settings(directors);
-        if (!settings.isEmpty()) {
-            pool.put("services", JsonObject.of(service(), settings));
-        }
-        return pool;
+    /// Turns a port alone into an address of all interfaces.
+    static String withHost(String address) {
+        return TypedText.strip(address).replaceFirst("^\\d+$", ":$0");
     }
 
-    private JsonObject discovery(String name) {
-        if (name.startsWith("_")) {
-            return JsonObject.of("srv", name, "service", service());
-        }
-        try {
-            var address = DirectorAddress.parseHostAndPort(name);
-            return JsonObject.of("dns", address.host(), "services", JsonObject.of(service(), address.port()));
-        } catch (IllegalArgumentException problem) {
-            throw new IllegalArgumentException(
-                    "--discover: " + name + " (expected: NAME:PORT, or an SRV name such as _otlp._tcp.example.com)",
-                    problem);
-        }
+    /// The value of `--admin`, in which a port alone stands for loopback; null without that flag.
+    @Nullable
+    String adminAddress() {
+        return admin == null ? null : admin.replaceFirst("^\\d+$", "127.0.0.1:$0");
     }
 
-    private String director(String text, Set<DirectorName> seen) {
-        try {
-            DirectorAddress.requireNoSecret(text);
-        } catch (IllegalArgumentException problem) {
-            throw new IllegalArgumentException("--to: " + problem.getMessage(), problem);
-        }
-        HostAndPort address;
-        DirectorName name;
-        try {
-            address = DirectorAddress.parse(text);
-            name = PoolKeys.director(POOL, address, ServiceName.DEFAULT).name();
-        } catch (IllegalArgumentException problem) {
-            throw new IllegalArgumentException(
-                    "--to: " + text + " (expected: " + DirectorAddress.EXPECTED + ")", problem);
-        }
-        if (!seen.add(name)) {
-            throw new IllegalArgumentException(
-                    "--to: " + text + " (expected: each Director once; the list has " + address + " already)");
-        }
-        return address.toString();
+    /// The listener's `tls` section.
+    ///
+    /// @param certificateFiles an object with `cert_file` and `key_file`
+    /// @param paths gives the text for a path in the file
+    JsonObject tls(JsonObject certificateFiles, Function<Path, String> paths) {
+        var tls = JsonObject.of("certificates", List.of(certificateFiles));
+        return clientAuthority == null ? tls : tls.put("client_ca_file", paths.apply(clientAuthority));
     }
 
-    private static @Nullable String absolute(@Nullable Path file) {
-        return file == null ? null : file.toAbsolutePath().toString();
+    /// The files of `--tls-certificate` and `--tls-key`. The file's reader reports the one that is missing.
+    JsonObject certificateFiles(Function<Path, String> paths) {
+        return JsonObject.of(
+                "cert_file",
+                certificate == null ? null : paths.apply(certificate),
+                "key_file",
+                key == null ? null : paths.apply(key));
     }
 
-    private static JsonObject withoutNulls(JsonObject object) {
+    /// The listener's `target`, or its `routes` if requests are told apart.
+    ///
+    /// @param cluster how a target chooses its cluster: an object with `cluster` or with `cluster_of`
+    JsonObject routes(JsonObject cluster) {
+        var target = cluster.copy().put("service", service());
+        if (ingest == null && pool.grpcPort == null) {
+            return JsonObject.of("target", target);
+        }
+        var routes = new ArrayList<JsonObject>();
+        var others = ingest;
+        if (pool.grpcPort != null) {
+            var grpc = cluster.copy().put("service", PoolFlags.GRPC_SERVICE);
+            routes.add(JsonObject.of("match", JsonObject.of("ingest", OTLP_GRPC), "target", grpc));
+            others = ingest == null
+                    ? null
+                    : ingest.stream()
+                            .filter(each -> !TypedText.keyword(each).equals(OTLP_GRPC))
+                            .toList();
+        }
+        if (others == null) {
+            routes.add(JsonObject.of("target", target));
+        } else if (routes.isEmpty() || !others.isEmpty()) {
+            routes.add(JsonObject.of("match", JsonObject.of("ingest", others), "target", target));
+        }
+        return JsonObject.of("routes", routes);
+    }
+
+    /// Whether `--ingest` lets the requests of this protocol pass.
+    boolean passes(String ingestProtocol) {
+        return ingest == null || ingest.stream().map(TypedText::keyword).anyMatch(ingestProtocol::equals);
+    }
+
+    static JsonObject withoutNulls(JsonObject object) {
         object.getMap().values().removeIf(Objects::isNull);
         return object;
     }

@@ -1,0 +1,176 @@
+package dev.usher.gateway.app.setup;
+
+import dev.usher.foundation.configreader.TypedText;
+import dev.usher.gateway.control.authentication.FirstUserSetup;
+import dev.usher.gateway.core.config.listener.ListenerKind;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the YAML files of `usher init` from its flags: the gateway's file, and with a store the pool's manifest.
+///
+/// @param certificateFiles an object with `cert_file` and `key_file`
+/// @param token the entry for `access.tokens.list`; null if senders present no token
+/// @param store the section `store`; null without a store
+/// @param passwordHash that of the first administrator; null without a store
+record InitDocuments(
+        InitFlags flags,
+        JsonObject certificateFiles,
+        @Nullable JsonObject token,
+        @Nullable JsonObject store,
+        @Nullable String passwordHash) {
+
+    /// Linux keeps the machine's host name in this file, so one configuration gives each machine its own name.
+    private static final String HOST_NAME = "${file:/proc/sys/kernel/hostname}";
+
+    private static final Map<String, String> COMMENTS = Map.ofEntries(
+            Map.entry(
+                    "version", "Written by usher init. A running gateway applies most changes of this file by itself."),
+            Map.entry(
+                    "gateway.name", "Each gateway takes the host name of its machine, and names its spools after it."),
+            Map.entry("gateway.data_dir", "The gateway keeps its own files here. Paths are relative to this file."),
+            Map.entry(
+                    "gateway.shutdown",
+                    "At a stop, /readyz fails for ready_delay, and then requests get drain_timeout to finish."),
+            Map.entry(
+                    "store",
+                    "All gateways share this database. The key encrypts the private keys in it, so back it up."),
+            Map.entry("admin", "This address serves the console, the API and /readyz."),
+            Map.entry(
+                    "admin.users",
+                    "The roles are admin, operator and viewer. usher password makes the hash for another user."),
+            Map.entry("metrics", "Prometheus scrapes /metrics here, without TLS or a login."),
+            Map.entry("listeners", "Senders connect to these addresses."),
+            Map.entry("listeners.spool", "The spool keeps messages on disk while no Director takes them."),
+            Map.entry(
+                    "clusters", "The Directors are your collectors. Traffic goes to those that pass the health check."),
+            Map.entry("clusters.access.restriction", "Only these addresses, ranges and CIDR blocks may send."));
+
+    /// The text of the gateway's file.
+    String gatewayFile() {
+        var comments = new HashMap<>(COMMENTS);
+        comments.put(
+                "clusters.access.tokens",
+                "Senders present the token in " + InitCommand.TOKEN + ". This file has only its digest.");
+        if (store != null) {
+            comments.put(
+                    "listeners",
+                    "Senders connect to these addresses. With cluster_of, a sender's token or registered Device\nchooses its cluster in the store, so a new cluster needs no change here.");
+        }
+        return CommentedYaml.format(document(store == null), comments);
+    }
+
+    /// The text of the manifest that creates the pool in the store.
+    String poolFile() {
+        var pool = pool(false);
+        // No route names a stored pool, so its health check gives the service its name.
+        pool.getJsonObject("health").put("service", flags.gateway.service());
+        return "# Written by usher init. usher apply -f creates this pool in the store, or changes it to match.\n"
+                + CommentedYaml.format(JsonObject.of("clusters", List.of(pool)), COMMENTS);
+    }
+
+    /// The gateway's file with the pool in it, so that one reading checks the flags of both.
+    String gatewayFileWithPool() {
+        return CommentedYaml.format(document(true), Map.of());
+    }
+
+    private JsonObject document(boolean withPool) {
+        var spool = flags.gateway.spoolFolder();
+        var gateway = new JsonObject()
+                .put("name", store == null ? null : HOST_NAME)
+                .put("data_dir", spool == null ? "data" : flags.pathInFile(spool))
+                .put("shutdown", JsonObject.of("ready_delay", "5s", "drain_timeout", "30s"));
+        return GatewayFlags.withoutNulls(new JsonObject()
+                .put("version", 1)
+                .put("gateway", GatewayFlags.withoutNulls(gateway))
+                .put("store", store)
+                .put("admin", admin())
+                .put("metrics", store == null ? null : JsonObject.of("address", ":9464"))
+                .put("listeners", listeners())
+                .put("clusters", withPool ? List.of(pool(true)) : null));
+    }
+
+    private JsonObject admin() {
+        var address =
+                Objects.requireNonNullElse(flags.gateway.adminAddress(), store == null ? "127.0.0.1:8480" : ":8480");
+        var admin = JsonObject.of("address", address);
+        if (flags.adminHasTls()) {
+            admin.put("tls", certificateFiles);
+        }
+        if (passwordHash != null) {
+            var user = JsonObject.of(
+                    "email", FirstUserSetup.EMAIL, "password_hash", passwordHash, "permissions", List.of("admin"));
+            admin.put("users", List.of(user));
+        }
+        return admin;
+    }
+
+    private List<JsonObject> listeners() {
+        var gateway = flags.gateway;
+        var main = gateway.listener();
+        if (flags.listenerHasTls()) {
+            main.put("tls", gateway.tls(certificateFiles, flags::pathInFile));
+        }
+        var listeners = new ArrayList<>(List.of(main));
+        if (flags.usesToken()) {
+            main.put("name", "agents").mergeIn(gateway.routes(clusterOf("token")));
+        } else {
+            completeForDevices(flags.sourceAddress == null ? main : main.put("source_address", flags.sourceAddress));
+        }
+        // A UDP listener would let a Device send without the certificate that --tls-client-ca demands.
+        if (gateway.protocol == ListenerKind.SYSLOG && gateway.clientAuthority == null) {
+            main.put("name", "syslog-tcp");
+            listeners.add(syslogByUdp(flags.syslogUdpAddress, main));
+        }
+        if (flags.syslogAddress != null) {
+            var address = GatewayFlags.withHost(flags.syslogAddress);
+            var byTcp = JsonObject.of(
+                    "name", "syslog-tcp", "address", address, "protocol", "syslog", "director_protocol", "otlp_http");
+            listeners.add(completeForDevices(byTcp));
+            listeners.add(syslogByUdp(address, byTcp));
+        }
+        return listeners;
+    }
+
+    /// A UDP listener whose messages reach the Directors in the same way as those of `byTcp`.
+    private JsonObject syslogByUdp(String address, JsonObject byTcp) {
+        var listener = JsonObject.of("name", "syslog-udp", "address", address, "protocol", "udp")
+                .put("director_protocol", byTcp.getString("director_protocol", "tcp"));
+        var framing = byTcp.getString("director_framing");
+        // A datagram has no framing that could be kept.
+        if (framing != null && !TypedText.keyword(framing).equals("as_received")) {
+            listener.put("director_framing", framing);
+        }
+        return completeForDevices(listener);
+    }
+
+    /// Adds the spool and the target to a listener whose senders present no token.
+    private JsonObject completeForDevices(JsonObject listener) {
+        if (flags.usesToken() || store != null) {
+            listener.put("token", "not_required");
+        }
+        if (flags.gateway.protocol != ListenerKind.TCP) {
+            listener.put("spool", flags.gateway.spool.settings());
+        }
+        return listener.put("target", clusterOf("device").put("service", flags.gateway.service()));
+    }
+
+    /// How a target chooses its cluster: by the sender with a store, and by name without one.
+    private JsonObject clusterOf(String sender) {
+        return store == null ? JsonObject.of("cluster", PoolFlags.NAME.value()) : JsonObject.of("cluster_of", sender);
+    }
+
+    private JsonObject pool(boolean listsToken) {
+        var pool = flags.gateway.pool.settings(flags.gateway.service(), flags::pathInFile);
+        if (token != null) {
+            var tokens = JsonObject.of("enabled", true);
+            var access = pool.getJsonObject("access", new JsonObject());
+            pool.put("access", access.put("tokens", listsToken ? tokens.put("list", List.of(token)) : tokens));
+        }
+        return pool;
+    }
+}
