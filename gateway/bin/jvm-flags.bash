@@ -141,7 +141,7 @@ role_flags() {
       classpath=$cache.jar
       flags+=(-XX:-AOTReplayTraining)
       case $verb in
-        validate | schema | reload | certificate | store | password) classpath+=:$jar ;; # they need more libraries
+        init | validate | schema | reload | certificate | store | password) classpath+=:$jar ;; # they need more libraries
         *) flags+=("${compile_little[@]}") ;;
       esac
     fi
