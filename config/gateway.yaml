@@ -76,7 +76,8 @@ admin:
       email: ci@example.com
       # SHA-256 of the whole token. Required.
       digest: "sha256:3f1f5cbd2c0bd1bd0b3ef0f0a2c3d1f9a1b1f0c55ea2d30c3c84e6ab6d1c2e01"
-      # CLUSTER_, DIRECTOR_ and DEVICE_, each with READ, CREATE, UPDATE, DELETE. Required.
+      # The roles admin, operator and viewer; or CLUSTER_, DIRECTOR_ and DEVICE_, each with READ, CREATE, UPDATE or
+      # DELETE; or TRAFFIC_TAP. Required.
       permissions: [CLUSTER_READ, DIRECTOR_READ, DIRECTOR_UPDATE]
   # People who may log in. With a store but neither users nor api_tokens, the first start creates the user admin@localhost
   # and prints its password once. The password's hash is stored in first-user.json beside a SQLite database, or in
@@ -87,7 +88,7 @@ admin:
       # The output of `usher password`, or ${file:path} or ${env:NAME} with it. Required.
       password_hash: "$argon2id$v=19$m=65536,t=3,p=1$YWFhYWFhYWFhYWFhYWFhYQ$iJ/eUZorhPBDwV4V46aJZ4BdVZuIZun8DGvYoVOtW+k"
       # As for api_tokens. Required.
-      permissions: [CLUSTER_READ, CLUSTER_CREATE, CLUSTER_UPDATE, CLUSTER_DELETE, DIRECTOR_READ, DIRECTOR_CREATE]
+      permissions: [operator, CLUSTER_CREATE]
   # Single sign-on by OpenID Connect, beside the local users. Default: none.
   oidc:
     # The provider's URL. Required.
