@@ -542,10 +542,11 @@
       </build>
     </profile>
     <profile>
-      <!-- The formatter can only read Java 25 when Maven itself runs on it. -->
+      <!-- The formatter uses the internals of the compiler on which Maven runs. An older JDK cannot read Java 25, and newer ones change
+           those internals. -->
       <id>format</id>
       <activation>
-        <jdk>[25,)</jdk>
+        <jdk>[25,26)</jdk>
       </activation>
       <build>
         <plugins>
