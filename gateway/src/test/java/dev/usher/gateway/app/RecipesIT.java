@@ -20,11 +20,11 @@ class RecipesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"senders", "collectors", "backends"})
-    void eachRecipeSaysWhetherItWasRunOrRead(String page) throws IOException {
+    void eachRecipeSaysWhetherItWasTested(String page) throws IOException {
         assertThat(Recipe.allOf(page))
                 .filteredOn(recipe -> !WITHOUT_PROGRAM.contains(recipe.title()))
                 .isNotEmpty()
-                .allSatisfy(recipe -> assertThat(recipe.text()).containsPattern("(?i)\\*\\*(run|read)\\*\\*"));
+                .allSatisfy(recipe -> assertThat(recipe.text()).containsPattern("(was|were) (not )?tested"));
     }
 
     @ParameterizedTest
