@@ -1,41 +1,41 @@
 introduction: |
   # Ingest protocols
 
-  A route with [`match.ingest`](../traffic/routing.md#let-senders-only-send) takes only the requests of the protocols that it names. Any other request goes on to the next route, or gets 404 `no_route`.
-  The paths were read in the sources and documentation of senders and backends. For a path that is missing here, add a route with `path_prefix` and `method`.
+  A route with [`match.ingest`](../traffic/routing.md#let-senders-only-send) lets senders send data, and keeps them from querying or administering the backend. It takes only the methods and paths that this page lists for the protocols that the route names. Any other request goes on to the next route, and gets 404 `no_route` if no route matches.
+  The lists follow the source code and documentation of senders and backends. If your sender needs a path that is missing here, add a route with `path_prefix` and `method`.
 
-  The Director gets the path as the sender spelled it, so a request matches only in a form that servers read alike:
+  The Director gets the path as the sender spelled it, and servers interpret unusual spellings differently. A request therefore matches `ingest` only if all of the following hold:
 
-  - The path has exactly the letters below, in the same case. A slash may be doubled, and the path may end with a slash. A path with percent-encoding, `;` parameters, or a segment `.` or `..` does not match.
-  - With a `path_prefix` on the same route, the path starts with that prefix. The protocol's path is then either the rest, as in `/otlp` and `/otlp/v1/logs`, or the whole path, as in `/v1/logs` to route only logs.
-  - The query is free, except that no parameter's name may contain `method`.
-  - The request has none of the headers `X-HTTP-Method-Override`, `X-HTTP-Method`, `X-Method-Override`, `X-Original-URL` and `X-Rewrite-URL`.
-  - The request is no WebSocket, and no `GET`, `HEAD` or `OPTIONS` with a body. A gRPC call matches only `otlp_grpc`.
+  - The path is spelled exactly as in the tables below, in the same case. A slash may be doubled, and the path may end with a slash. A path with percent-encoding, `;` parameters, or a segment `.` or `..` does not match.
+  - If the route also has a `path_prefix`, the path starts with that prefix. The protocol's path can follow the prefix, so the prefix `/otlp` matches `/otlp/v1/logs`. The prefix can also be a part of the protocol's own path, so the prefix `/v1/logs` matches only logs.
+  - No query parameter has `method` in its name, because some servers let such a parameter override the method. Any other query is allowed.
+  - The request has none of the headers `X-HTTP-Method-Override`, `X-HTTP-Method`, `X-Method-Override`, `X-Original-URL` and `X-Rewrite-URL`, which could override its method or its path.
+  - The request is neither a WebSocket nor a `GET`, `HEAD` or `OPTIONS` with a body. If it is a gRPC call, it can match only the protocol `otlp_grpc`.
 
-  The gateway does not read bodies. A sender can write any data that the Director accepts from its tenant or with the service's secret.
+  `ingest` does not restrict what a request's body contains. A sender can write any data that the Director accepts for the sender's tenant, or with the credential that the gateway adds.
 protocols:
   otlp_http: |
-    `OPTIONS` is the CORS preflight of an SDK in a browser, which needs a route that [waives the token](../traffic/routing.md#requests-without-a-token).
+    An OpenTelemetry SDK in a browser sends `OPTIONS` as its CORS preflight. That request carries no token, so it needs a route that [waives the token](../traffic/routing.md#requests-without-a-token).
   otlp_grpc: |
-    Only gRPC calls match. Reflection, health checks, gRPC-Web and OTel Arrow do not. `usher explain` takes a request with one of these paths for a gRPC call, unless you give another `Content-Type`.
+    Only gRPC calls of these methods match `otlp_grpc`. gRPC reflection, gRPC health checks, gRPC-Web and OTel Arrow do not match. When you test one of these paths with `usher explain`, the command assumes a gRPC call, unless you give another `Content-Type`.
   remote_write: |
-    Vector's health check sends `GET` to the write path, which does not match. Set `healthcheck: {enabled: false}` on its sink.
+    Vector's health check sends `GET` to the write path, and such a request does not match `remote_write`. Turn that check off with `healthcheck: {enabled: false}` on Vector's sink.
   loki_push: |
-    Loki's deprecated `/api/prom/push` belongs to `remote_write`. For OTLP to Loki, use `otlp_http`.
+    `loki_push` does not match Loki's deprecated path `/api/prom/push`; use `remote_write` for that path. To send OTLP to Loki, use `otlp_http`.
   splunk_hec: |
-    An event can name any index that Splunk allows for the HEC token.
+    The gateway does not restrict indexes. A sender's event can name any index that Splunk allows for the HEC token.
   elasticsearch_bulk: |
-    **A bulk request can also overwrite, update and delete documents, and an update can return a document.** Its body can name any index, and its query any ingest pipeline.
-    So give the service a credential that has only `create_doc` and `auto_configure` on the senders' indices, and `monitor` on the cluster. `/_cluster/health?level=indices` shows the names of indices, and `/_nodes/ingest` the addresses of nodes.
-    Filebeat's modules also need `read_pipeline`, with which a sender can read any pipeline whose id it knows.
+    **A bulk request can also overwrite, update and delete documents, and an update can return a document.** Its body can name any index, and its query can name any ingest pipeline.
+    So let the gateway add an Elasticsearch credential that has only the privileges `create_doc` and `auto_configure` on the senders' indices, and `monitor` on the cluster. Senders can then still see the names of indices at `/_cluster/health?level=indices`, and the addresses of nodes at `/_nodes/ingest`.
+    Filebeat's modules also need the privilege `read_pipeline`, with which a sender can read any pipeline whose id it knows.
 
-    `INDEX` and `ID` begin with a lower-case letter or a digit, and may also contain `-`, `_` and `.`. `INDEX` comes after the route's whole `path_prefix`.
+    In the paths above, `INDEX` stands for the name of an index, and `ID` for the id of a pipeline. Both must begin with a lower-case letter or a digit, and may also contain `-`, `_` and `.`. If the route has a `path_prefix`, `INDEX` must follow that whole prefix.
 
-    Requests that install templates, lifecycle policies or pipelines do not match, nor does sniffing. Install those directly, and turn them off in the sender:
+    Requests that install templates, lifecycle policies or pipelines do not match, and neither does a client's discovery of nodes (sniffing). Install those objects directly in Elasticsearch, and stop the sender from installing them:
     in Beats with `setup.template.enabled: false` and `setup.ilm.enabled: false`, in Logstash with `manage_template => false` and `ilm_enabled => false`, and in Telegraf with `manage_template = false`.
   influx_write: |
-    The query names the database or bucket, so a sender can write to each one that the credential allows. A point replaces the values of an earlier point with the same series and time.
-    `/query` does not match, because it also reads and drops data. Create the database yourself, and set `skip_database_creation = true` in Telegraf.
+    The query names the database or bucket, so a sender can write to any database or bucket that the InfluxDB credential allows. A sender can also overwrite data, because a point replaces the values of an earlier point with the same series and time.
+    The path `/query` does not match, because it can also read and drop data. Senders therefore cannot create a database, so create it yourself, and set `skip_database_creation = true` in Telegraf.
 paths:
   /v1/logs: logs
   /v1/metrics: metrics
