@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -313,6 +314,26 @@ class UsherTest {
                 password: 5 characters (expected: 12..1024)
                 password: 0 characters (expected: 12..1024)
                 """);
+    }
+
+    @Test
+    void aCommandThatOnlyGroupsOthersListsThemAndExitsWith2() {
+        var top = Usher.commandLine(Usher.systemContext());
+        var groups = Stream.concat(Stream.of(top), top.getSubcommands().values().stream())
+                .filter(command -> !command.getSubcommands().isEmpty())
+                .toList();
+
+        assertThat(groups).hasSizeGreaterThan(10).allSatisfy(group -> {
+            err.getBuffer().setLength(0);
+            assertThat(group.equals(top) ? usher() : usher(group.getCommandName()))
+                    .isEqualTo(2);
+            assertThat(err.toString())
+                    .startsWith("Usage: " + group.getCommandSpec().qualifiedName());
+            group.getSubcommands().values().stream()
+                    .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+                    .forEach(command -> assertThat(err.toString()).contains("\n  " + command.getCommandName() + " "));
+        });
+        assertThat(out).hasToString("");
     }
 
     @Test

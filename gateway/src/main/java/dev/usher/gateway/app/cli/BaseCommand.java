@@ -19,12 +19,14 @@ public abstract class BaseCommand implements Callable<Integer> {
     @Spec
     protected CommandSpec spec = CommandSpec.create();
 
-    /// A command that does nothing without one of its subcommands.
+    /// A command that only groups subcommands. Without one, it lists them on standard error, and exits as for any wrong
+    /// usage.
     @Command(synopsisSubcommandLabel = "COMMAND")
     public abstract static class Group extends BaseCommand {
         @Override
         public final Integer call() {
-            throw wrongUsage("missing: a command");
+            spec.commandLine().usage(err());
+            return USAGE;
         }
     }
 

@@ -14,10 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "context",
         description = "Saved logins, for several gateways.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {ContextCommand.ListAll.class, ContextCommand.Use.class, ContextCommand.Delete.class})
-final class ContextCommand {
+final class ContextCommand extends BaseCommand.Group {
 
     static void noteCurrent(OutputCommand command, String name) {
         command.note("The current context is " + name + ".");

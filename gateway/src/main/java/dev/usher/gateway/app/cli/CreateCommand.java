@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = "Creates a Director, cluster, pool, Device or access token.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "KIND",
         subcommands = {
             CreateCommand.NewDirector.class,
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
             CreateCommand.NewDevice.class,
             CreateCommand.NewToken.class
         })
-final class CreateCommand {
+final class CreateCommand extends BaseCommand.Group {
 
     private static final int PEM_BYTES_MAX = 1 << 20;
 

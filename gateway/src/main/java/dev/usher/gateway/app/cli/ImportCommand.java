@@ -19,10 +19,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         description = "Imports access tokens by their digests, or Devices.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "KIND",
         subcommands = {ImportCommand.ImportTokens.class, ImportDevicesCommand.class})
-final class ImportCommand {
+final class ImportCommand extends BaseCommand.Group {
 
     @Command(name = "tokens", description = "Imports tokens that senders already have. It can be repeated.")
     static final class ImportTokens extends AccessTokenCommands.TokenCreation {

@@ -16,10 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rotate",
         description = "Replaces an access token with a new one.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "KIND",
         subcommands = RotateCommand.RotateToken.class)
-final class RotateCommand {
+final class RotateCommand extends BaseCommand.Group {
 
     @Command(name = "token", description = "Prints a new value, once. The old token ends after an overlap.")
     static final class RotateToken extends ApiCommand {

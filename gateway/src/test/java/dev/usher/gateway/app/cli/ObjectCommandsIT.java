@@ -81,7 +81,7 @@ class ObjectCommandsIT extends CommandFixture {
                 .contains("--health-check: \"ping\" (");
         assertThat(run("rollout start made !").failed(1)).startsWith("VERSION: ");
         assertThat(run("get roofs").failed(2)).startsWith("KIND: roofs (");
-        Stream.of("create", "context", "aply", "get devices --attention", "delete device", "edit token a b")
+        Stream.of("create devise", "context lst", "aply", "get devices --attention", "delete device", "edit token a b")
                 .forEach(line -> assertThat(run(line).failed(2)).hasLineCount(2));
     }
 
