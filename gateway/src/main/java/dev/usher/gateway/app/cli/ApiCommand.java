@@ -5,6 +5,7 @@ import dev.usher.foundation.configreader.TypedPath;
 import dev.usher.foundation.configreader.TypedText;
 import dev.usher.gateway.app.cli.SavedContexts.Login;
 import dev.usher.gateway.app.client.AdminApiClient;
+import dev.usher.gateway.app.client.OwnGateway;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -37,7 +38,13 @@ public abstract class ApiCommand extends OutputCommand {
             description = "Authorities to trust, in PEM. Default: USHER_CA, else the context's.")
     String caFile = "";
 
+    /// Whether the command only supplies names for a shell's completion, and so must print nothing else.
+    boolean completing;
+
     private @Nullable AdminApiClient client;
+
+    /// The gateway that was found by its local socket; null with a login or an API token.
+    private @Nullable OwnGateway ownGateway;
 
     /// Closes the connections that a command or its subcommands have left open.
     public static void closeClients(CommandLine command) {
@@ -90,9 +97,11 @@ public abstract class ApiCommand extends OutputCommand {
                             variable(AdminApiClient.URL_VARIABLE),
                             saved.current().url())
                     .isEmpty();
-            var own = contextName.isEmpty() ? OwnGatewayChoice.client(this, addressed ? target.url() : "") : null;
+            var own = contextName.isEmpty() ? OwnGatewayChoice.find(this, addressed ? target.url() : "") : null;
             if (own != null) {
-                return own;
+                ownGateway = own;
+                nameOwnGateway();
+                return AdminApiClient.of(own);
             }
             onNoAccess(target.url());
             throw wrongUsage(target.url() + ": not logged in (expected: usher login"
@@ -101,6 +110,14 @@ public abstract class ApiCommand extends OutputCommand {
                             : ")"));
         }
         return newClient(target, target.credential());
+    }
+
+    /// Names the gateway on standard error, if it was found by its local socket.
+    final void nameOwnGateway() {
+        if (ownGateway != null && !completing) {
+            note(OwnGatewayChoice.heading(ownGateway));
+            err().flush();
+        }
     }
 
     /// Called when there is neither a credential nor a local socket, before that is reported as wrong usage.

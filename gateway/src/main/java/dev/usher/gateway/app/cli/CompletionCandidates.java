@@ -122,6 +122,7 @@ public final class CompletionCandidates {
         if (kind.isEmpty() || !(command.userObject() instanceof ApiCommand api)) {
             return Stream.of();
         }
+        api.completing = true;
         api.contextName = flags.getOrDefault("--context", "");
         api.url = flags.getOrDefault("--url", "");
         api.caFile = flags.getOrDefault("--ca-file", "");

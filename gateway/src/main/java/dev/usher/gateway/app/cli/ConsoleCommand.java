@@ -23,13 +23,15 @@ final class ConsoleCommand extends OutputCommand {
     @Override
     public Integer call() throws IOException {
         var address = address();
-        try (var client = OwnGatewayChoice.client(this, address)) {
-            if (client == null) {
-                throw new IOException("gateway: none found" + (address.isEmpty() ? "" : " at " + address)
-                        + " (expected: one that this user runs on this machine, without admin.users and admin.oidc;"
-                        + " for any other, open its admin address and log in)"
-                        + OwnGatewayChoice.adviceOnOtherUsers(spec));
-            }
+        var gateway = OwnGatewayChoice.find(this, address);
+        if (gateway == null) {
+            throw new IOException("gateway: none found" + (address.isEmpty() ? "" : " at " + address)
+                    + " (expected: one that this user runs on this machine, without admin.users and admin.oidc;"
+                    + " for any other, open its admin address and log in)"
+                    + OwnGatewayChoice.adviceOnOtherUsers(spec));
+        }
+        note(OwnGatewayChoice.heading(gateway));
+        try (var client = AdminApiClient.of(gateway)) {
             var link = client.post("/local/links");
             note("Open this link within " + link.getLong("expires_in_seconds") / 60 + " minutes. It logs in once.");
             return print(link, _ -> link.getString("url") + "\n");

@@ -1,6 +1,5 @@
 package dev.usher.gateway.app.cli;
 
-import dev.usher.gateway.app.client.AdminApiClient;
 import dev.usher.gateway.app.client.LocalSocket;
 import dev.usher.gateway.app.client.OwnGateway;
 import java.io.IOException;
@@ -23,10 +22,18 @@ final class OwnGatewayChoice {
                 .collect(Collectors.joining());
     }
 
-    /// Null if there is none. With several, it lists them and reports wrong usage.
+    /// Returns the line that names a gateway before its answer. The user has not logged in to that gateway, and may
+    /// have
+    /// meant another one.
+    static String heading(OwnGateway gateway) {
+        return "Gateway " + gateway.description() + " (found by its local socket)";
+    }
+
+    /// Finds the one gateway to call, or returns null if there is none. With several, it lists them and reports wrong
+    /// usage.
     ///
-    /// @param url the admin address that it must have; empty for any
-    static @Nullable AdminApiClient client(BaseCommand command, String url) throws IOException {
+    /// @param url the admin address that the gateway must have; empty for any
+    static @Nullable OwnGateway find(BaseCommand command, String url) throws IOException {
         var found = url.isEmpty() ? OwnGateway.findAll() : OwnGateway.findAt(url);
         if (found.isEmpty()) {
             return null;
@@ -43,6 +50,6 @@ final class OwnGatewayChoice {
         if (gateway.url().isEmpty()) {
             throw new IOException(gateway.description() + " (expected: a gateway that answers)");
         }
-        return AdminApiClient.of(gateway);
+        return gateway;
     }
 }

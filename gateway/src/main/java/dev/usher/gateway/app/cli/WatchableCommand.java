@@ -75,8 +75,15 @@ abstract class WatchableCommand extends ApiCommand {
             out().println(ControlCharacterEscaper.escapeLine(figures.encode()));
             return;
         }
-        var gap = context().terminal().console() == null ? "\n" : CLEAR_SCREEN;
-        out().print(format == Format.YAML ? "---\n" : gap);
+        if (format == Format.YAML) {
+            out().print("---\n");
+        } else if (context().terminal().console() == null) {
+            out().print("\n");
+        } else {
+            out().print(CLEAR_SCREEN);
+            out().flush();
+            nameOwnGateway();
+        }
         print(figures, this::text);
     }
 }
