@@ -61,7 +61,7 @@ errors:
   provider_unavailable: The OpenID provider cannot be reached, or its answer cannot be used. Local users can log in.
   login_busy: The gateway is checking too many logins at once. Try again after `Retry-After`.
   login_refused: The e-mail address or the password is wrong, or a single sign-on was refused.
-  majority_required: The drain would leave fewer than a majority of the cluster's Directors. `force` overrides this.
+  majority_required: The drain would leave a pool without a Director, or a cluster with sidecars without a majority. `force` overrides this.
   members_fixed: The body adds a Director to a cluster or leaves one out; only a growth adds Directors, and only deleting the cluster releases them.
   method_not_allowed: The path does not take this method; the header `Allow` lists those that it takes.
   missing: A required key is missing from the body.

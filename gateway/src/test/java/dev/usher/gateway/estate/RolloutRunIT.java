@@ -43,6 +43,7 @@ class RolloutRunIT {
         for (var name : List.of("exit", "broken", "held", "cut", "taken", "signal", "last", "crash", "single")) {
             yaml.append(pool(name, 2, CHECKS));
         }
+        yaml.append(pool("only", 1, CHECKS)).append(pool("pair", 2, CHECKS));
         for (var name : List.of("four", "foreign", "half")) {
             yaml.append(pool(name, 4, CHECKS));
         }
@@ -280,13 +281,27 @@ class RolloutRunIT {
             Eventually.holds(name + " is unhealthy", LIMIT, () -> state(name).equals("unhealthy"));
         }
 
-        assertThat(refusal("last")).contains("0 of 2 Directors would serve");
-        assertThat(refusal("half")).contains("1 of 4 Directors would serve");
+        assertThat(refusal("last"))
+                .contains("it is the last Director", "0 of 2 Directors would serve")
+                .doesNotContain("majority");
+        assertThat(refusal("half")).contains("1 of 4 Directors would serve").doesNotContain("last Director");
         try (var run = run("last --from last-2 --soak 0s")) {
             run.awaitProgram();
             collector("last-2").restart();
             run.endProgram(0);
             assertThat(run.awaitExit(0)).contains("last-2 done healthy");
+        }
+    }
+
+    @Test
+    void aDrainOfAPoolsLastDirectorIsRefusedWithTheFlagThatForcesIt() {
+        usher("drain pair-1", 0);
+
+        for (var pool : Map.of("only", "only-1", "pair", "pair-2").entrySet()) {
+            assertThat(usher("drain " + pool.getValue(), 1))
+                    .startsWith(pool.getValue() + " is the last Director of " + pool.getKey())
+                    .endsWith("; --force drains it anyway). [409 majority_required]\n");
+            usher("drain --force " + pool.getValue(), 0);
         }
     }
 
@@ -306,6 +321,15 @@ class RolloutRunIT {
 
     private RawClient holdRequestAtFirst(String pool) throws IOException {
         return collector(pool + "-1").holdRequest(listener(pool), collector(pool + "-2"));
+    }
+
+    private String usher(String line, int exitCode) {
+        var output = new StringWriter();
+        var context = ScriptedRolloutRun.context(gateway().commandEnvironment(), output, _ -> {});
+        assertThat(Usher.execute(context, line.split(" ", -1)))
+                .as(output.toString())
+                .isEqualTo(exitCode);
+        return output.toString();
     }
 
     private String refusal(String arguments) throws IOException {

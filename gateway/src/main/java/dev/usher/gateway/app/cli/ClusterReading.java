@@ -148,9 +148,14 @@ record ClusterReading(JsonObject cluster, List<JsonObject> directors) {
                     .filter(each -> each.answers() && each.figures.getBoolean("eligible"))
                     .count();
             if (own.answers() && others < required) {
-                return ("without it %d of %d Directors would serve at gateway %s (expected: at least %d,"
-                                + " as neither the last Director nor the majority is taken out)")
-                        .formatted(others, enabled, own.gatewayName(), required);
+                return (others == 0 ? "it is the last Director: " : "")
+                        + "without it %d of %d Directors would serve at gateway %s (expected: at least %d%s)"
+                                .formatted(
+                                        others,
+                                        enabled,
+                                        own.gatewayName(),
+                                        required,
+                                        required == 1 ? "" : ", as half of them must serve");
             }
         }
         return null;

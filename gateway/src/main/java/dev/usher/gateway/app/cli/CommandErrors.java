@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,10 @@ public final class CommandErrors {
             Map.entry("/text", "--search"));
 
     private static final Pattern KEY = Pattern.compile("(?<![\\w.-])([a-z_]+): (accepted|true)?");
+
+    /// Finds a key in advice such as `; force drains it anyway)` or `, or allow_version_skip)`.
+    private static final Pattern OFFERED_KEY =
+            Pattern.compile("(?<=; )[a-z_]+(?= [a-z ]+ anyway\\))|(?<=, or )[a-z]+_[a-z_]+(?=\\))");
 
     private static final Pattern DASHED = Pattern.compile("-?([\\p{Pd}−&&[^-]])[\\p{Pd}−]?(\\w[\\w-]*)");
 
@@ -174,13 +179,11 @@ public final class CommandErrors {
 
     private static String describe(AdminApiException.Reason reason, CommandSpec command) {
         var argument = argument(reason.pointer(), command);
-        var text = KEY.matcher(argument == null ? reason.detail() : reason.problem())
-                .replaceAll(key -> {
-                    var flag = argument("/" + key.group(1), command);
-                    return flag == null
-                            ? key.group()
-                            : flag + (key.group(2) != null ? "" : key.start() == 0 ? ": " : " ");
-                });
+        var detail = withFlags(argument == null ? reason.detail() : reason.problem(), command);
+        var text = KEY.matcher(detail).replaceAll(key -> {
+            var flag = argument("/" + key.group(1), command);
+            return flag == null ? key.group() : flag + (key.group(2) != null ? "" : key.start() == 0 ? ": " : " ");
+        });
         return switch (reason.code()) {
             case "plaintext_not_accepted" ->
                 "--plaintext: " + text.replace("tls,", "--tls-certificate with --tls-key,");
@@ -191,6 +194,13 @@ public final class CommandErrors {
                 text.replaceFirst("by editing cluster ([^)]+)", "with 'usher edit cluster $1'");
             default -> argument == null ? text : argument + ": " + text;
         };
+    }
+
+    /// Writes each key of the API that a refusal offers as a way out as the command's flag, if the command has one.
+    private static String withFlags(String detail, CommandSpec command) {
+        return OFFERED_KEY
+                .matcher(detail)
+                .replaceAll(key -> Objects.requireNonNullElse(argument("/" + key.group(), command), key.group()));
     }
 
     /// The flag or parameter that gave the value at `pointer`.

@@ -34,7 +34,8 @@ final class DrainCommand extends ApiCommand {
 
     @Option(
             names = "--force",
-            description = "Drains even when fewer than a majority of the cluster's Directors remain.")
+            description = "Drains even the last Director of a pool, or one without which a cluster with sidecars"
+                    + " has no majority.")
     private boolean force;
 
     @Option(

@@ -84,8 +84,7 @@ final class RollingRunStep {
         } catch (InterruptedException _) {
             return stop(Result.INTERRUPTED, "interrupted");
         } catch (IOException problem) {
-            // The gateway's refusal advises a flag that only `usher drain` has.
-            return stop(Result.FAILED, String.valueOf(problem.getMessage()).replace("; force drains it anyway", ""));
+            return stop(Result.FAILED, describe(problem));
         } catch (RuntimeException problem) {
             return stop(Result.FAILED, CommandErrors.describeUnreadable(problem));
         }
@@ -244,8 +243,13 @@ final class RollingRunStep {
             beginDrain(poller.latest().require(name));
             show("drained again");
         } catch (IOException problem) {
-            show("not drained again: " + problem.getMessage());
+            show("not drained again: " + describe(problem));
         }
+    }
+
+    /// Returns a problem's message without the gateway's advice to force a drain, which this command cannot do.
+    private static String describe(IOException problem) {
+        return String.valueOf(problem.getMessage()).replace("; force drains it anyway", "");
     }
 
     private Outcome stop(Result result, String problem) {

@@ -14,10 +14,10 @@ public sealed interface DrainResult {
 
     record UnknownDirector(DirectorName director) implements DrainResult {}
 
-    /// Rejected, as fewer than a majority of the configured Directors would remain.
+    /// Rejected, as too few Directors would remain.
     ///
     /// @param remaining how many others may be picked and are not known to be unhealthy
-    /// @param required the majority
+    /// @param required 1 in a pool, and a majority of the configured Directors in a cluster with sidecars
     record TooFewRemaining(ClusterName cluster, DirectorName director, int remaining, int required, int configured)
             implements DrainResult {}
 }

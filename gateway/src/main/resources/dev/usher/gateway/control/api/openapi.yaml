@@ -726,7 +726,7 @@ paths:
     post:
       operationId: drainDirector
       summary: Drain a Director
-      description: The Director gets no new requests. 409 if fewer than a majority of its cluster would remain, unless forced. The body may be left out.
+      description: The Director gets no new requests. 409 if it is the last Director of a pool, or if fewer than a majority of a cluster with sidecars would remain, unless forced. The body may be left out.
       tags: [Directors]
       x-permissions: [DIRECTOR_UPDATE]
       parameters:

@@ -152,7 +152,9 @@ class AdminCommandsIT {
         usher("drain", "director-1");
 
         assertThat(usher("drain", "director-2")).isOne();
-        assertThat(err.toString()).contains("only 1 of the 3 Directors").endsWith("[409 majority_required]\n");
+        assertThat(err.toString())
+                .contains("only 1 of the 3 Directors", "a majority", "; --force drains it anyway")
+                .endsWith("[409 majority_required]\n");
         assertThat(usher("drain", "director-2", "--force")).isZero();
     }
 

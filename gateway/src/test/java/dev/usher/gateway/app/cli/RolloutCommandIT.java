@@ -150,6 +150,17 @@ class RolloutCommandIT {
     }
 
     @Test
+    void aRefusedVersionNamesTheFlagThatAllowsIt() throws IOException {
+        var refusal = problem(422)
+                .put("code", "version_not_adjacent")
+                .put("detail", "version: 3.0 (expected: a minor version next to 1.0, or allow_version_skip)");
+
+        assertThat(rollout("start eu 3.0", refusal)).isOne();
+
+        assertThat(err.toString()).contains(", or --allow-version-skip)");
+    }
+
+    @Test
     void watchSurvivesAnOutage() throws IOException {
         assertThat(rollout(
                         "status eu --watch",

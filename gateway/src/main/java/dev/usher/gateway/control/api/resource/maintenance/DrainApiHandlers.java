@@ -39,7 +39,7 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
     private static final String NOT_PERSISTENT = "This does not survive a restart of the gateway.";
     private static final String NOT_SAVED_YET =
             "The store is unreachable: other gateways follow the drain when it answers, unless this one restarts."
-                    + " Drains that they began meanwhile are unknown here, so fewer than a majority may remain.";
+                    + " Drains that they began meanwhile are unknown here, so too few Directors may remain.";
     private static final String SUPERSEDED =
             "This changed nothing: another gateway took a later command for the Director meanwhile.";
     private static final String NOT_REMOVED_YET =
@@ -105,7 +105,7 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
     private static @Nullable DrainEnd drainEnd(ApiRequest request, DrainResult result) {
         return switch (result) {
             case DrainResult.UnknownDirector _ -> throw notFound(request);
-            case DrainResult.TooFewRemaining tooFew -> throw majorityProblem(tooFew);
+            case DrainResult.TooFewRemaining tooFew -> throw tooFewProblem(tooFew);
             case DrainResult.Draining(var _, var _, var drain) -> drainEnd(drain);
             case DrainResult.NotDraining _ -> null;
         };
@@ -183,13 +183,26 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
                 : response.with(dependencies.directorTotals().of(view, statuses.status(director)));
     }
 
-    private static ProblemException majorityProblem(DrainResult.TooFewRemaining tooFew) {
-        return new ProblemException(
-                409,
-                "majority_required",
-                "Without " + tooFew.director() + " only " + tooFew.remaining() + " of the " + tooFew.configured()
-                        + " Directors of " + tooFew.cluster() + " could take requests (expected: at least "
-                        + tooFew.required() + "; force drains it anyway).");
+    /// Words the refusal of a drain. A pool must keep one Director, and a cluster with sidecars a majority; both have
+    /// the
+    /// same code. The command line replaces the closing advice with its own.
+    private static ProblemException tooFewProblem(DrainResult.TooFewRemaining tooFew) {
+        var reason = tooFew.required() == 1
+                ? "%s is the last Director of %s%s (expected: another Director that can take its traffic"
+                        .formatted(
+                                tooFew.director(),
+                                tooFew.cluster(),
+                                tooFew.configured() == 1
+                                        ? ""
+                                        : ", as every other one is drained, disabled or unhealthy")
+                : "Without %s only %s of the %s Directors of %s could take traffic (expected: a majority, at least %s"
+                        .formatted(
+                                tooFew.director(),
+                                tooFew.remaining(),
+                                tooFew.configured(),
+                                tooFew.cluster(),
+                                tooFew.required());
+        return new ProblemException(409, "majority_required", reason + "; force drains it anyway).");
     }
 
     private static ProblemException notFound(ApiRequest request) {
