@@ -2,6 +2,7 @@ package dev.usher.gateway.app.cli;
 
 import dev.usher.gateway.control.rollout.plan.ServiceAnswers;
 import dev.usher.gateway.core.status.AnswerCounts;
+import dev.usher.gateway.core.verdict.TrafficUnit;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +20,10 @@ final class AnswerTally {
     private final List<String> directors;
     private final LinkedHashMap<String, JsonObject> previous = new LinkedHashMap<>();
     private final Map<String, Long> failures = new HashMap<>();
+    private final Map<String, Long> messages = new HashMap<>();
+    private final Map<String, Long> carriers = new HashMap<>();
     private final Map<Endpoint, AnswerCounts> answers = new HashMap<>();
+    private boolean hasMessages;
 
     private record Endpoint(String director, String service) {}
 
@@ -31,6 +35,7 @@ final class AnswerTally {
     void add(ClusterReading reading) {
         answers.replaceAll((_, sum) -> new AnswerCounts(sum.requests(), sum.unanswered(), 0, sum.faults()));
         for (var report : reading.reports()) {
+            hasMessages |= count("messages", report.figures()) + count("carriers", report.figures()) > 0;
             var before = previous.putLast(report.id() + " " + report.director(), report.figures());
             if (before != null && directors.contains(report.director())) {
                 add(report.director(), before, report.figures());
@@ -43,6 +48,8 @@ final class AnswerTally {
 
     private void add(String director, JsonObject before, JsonObject now) {
         failures.merge(director, increase("failures", before, now), Long::sum);
+        messages.merge(director, increase("messages", before, now), Long::sum);
+        carriers.merge(director, increase("carriers", before, now), Long::sum);
         for (var service : now.getJsonObject("answers").fieldNames()) {
             var from = before.getJsonObject("answers").getJsonObject(service, JsonObject.of());
             var to = now.getJsonObject("answers").getJsonObject(service);
@@ -57,7 +64,32 @@ final class AnswerTally {
 
     /// The counters of a Director that has left its pool and returned begin again.
     private static long increase(String key, JsonObject before, JsonObject now) {
-        return Math.max(0, now.getLong(key) - before.getLong(key, 0L));
+        return Math.max(0, count(key, now) - count(key, before));
+    }
+
+    /// Returns 0 for a counter that the report lacks, as that of an older release does.
+    private static long count(String key, JsonObject figures) {
+        return figures.getValue(key) instanceof Number number ? number.longValue() : 0;
+    }
+
+    /// Whether a gateway has sent syslog messages or datagrams to the cluster, even before the first reading.
+    boolean hasMessages() {
+        return hasMessages;
+    }
+
+    long messages(String director) {
+        return messages.getOrDefault(director, 0L);
+    }
+
+    /// Returns the senders' own requests: [#requests] without the connections, sessions and exports that carry
+    /// messages.
+    long requestsOfSenders(String director) {
+        return Math.max(0, requests(director) - carriers.getOrDefault(director, 0L));
+    }
+
+    /// Words the traffic of a cluster that [#hasMessages], as in `2,300 messages` or `1 message and 20 requests`.
+    static String describeTraffic(long messages, long requests) {
+        return TrafficUnit.MESSAGES.of(messages) + (requests == 0 ? "" : " and " + TrafficUnit.REQUESTS.of(requests));
     }
 
     long failures(String director) {

@@ -36,6 +36,7 @@ final class RollingRunReport {
     private final AnswerTally tally;
     private final Map<String, Outcome> outcomes = new HashMap<>();
     private final Set<String> unreportedGateways = new TreeSet<>();
+    private final Set<String> gatewaysWithoutMessageCounts = new TreeSet<>();
     private @Nullable String stoppedAt;
 
     /// @param first the Director to begin with; null for the cluster's first
@@ -72,6 +73,10 @@ final class RollingRunReport {
                 .flatMap(each -> new DrainProgress(each).unreportedGateways().stream())
                 .takeWhile(_ -> unreportedGateways.size() < LISTED_MAX)
                 .forEach(unreportedGateways::add);
+        reading.reports().stream()
+                .filter(each -> each.figures().getValue("messages") == null)
+                .takeWhile(_ -> gatewaysWithoutMessageCounts.size() < LISTED_MAX)
+                .forEach(each -> gatewaysWithoutMessageCounts.add(each.gatewayName()));
     }
 
     /// @param commandsToGoOn gets the Director to go on with, and those to undrain first
@@ -124,11 +129,9 @@ final class RollingRunReport {
         return director == null ? "removed" : director.getString("state");
     }
 
-    static String format(JsonObject result) {
-        var table = TextTable.format(
-                Arrays.<@Nullable Object>asList("DIRECTOR", "STEP", "STATE", "REQUESTS", "FAILED", "CUT"),
-                result.getJsonArray("directors"),
-                row -> TextTable.values(row, "name", "step", "state", "requests", "failures", "cut"));
+    /// Words the result of [#finish] for people.
+    String format(JsonObject result) {
+        var table = table(result.getJsonArray("directors"));
         var lines = new ArrayList<>(whatFailed(result));
         var commands = result.getJsonArray("next_commands");
         if (commands.isEmpty()) {
@@ -147,10 +150,48 @@ final class RollingRunReport {
                 + lines.stream().map(line -> escapeLine(line) + "\n").collect(Collectors.joining());
     }
 
-    private static List<String> whatFailed(JsonObject result) {
-        var lines = new ArrayList<String>();
-        lines.add("Meanwhile %d of %d requests to Directors failed, and %d were cut at a drain's deadline."
-                .formatted(sum(result, "failures"), sum(result, "requests"), sum(result, "cut")));
+    /// Formats a row for each Director. The column of messages comes last, so that scripts find the others in place.
+    private String table(JsonArray directors) {
+        var header = new ArrayList<@Nullable Object>(List.of("DIRECTOR", "STEP", "STATE", "REQUESTS", "FAILED", "CUT"));
+        if (tally.hasMessages()) {
+            header.add("MESSAGES");
+        }
+        return TextTable.format(header, directors, row -> {
+            var name = row.getString("name");
+            return Arrays.<@Nullable Object>asList(
+                            name,
+                            row.getValue("step"),
+                            row.getValue("state"),
+                            tally.requestsOfSenders(name),
+                            row.getValue("failures"),
+                            row.getValue("cut"),
+                            tally.messages(name))
+                    .subList(0, header.size());
+        });
+    }
+
+    private List<String> totals(JsonObject result) {
+        long failures = sum(result, "failures");
+        long cut = sum(result, "cut");
+        if (!tally.hasMessages()) {
+            return List.of("Meanwhile %d of %d requests to Directors failed, and %d were cut at a drain's deadline."
+                    .formatted(failures, sum(result, "requests"), cut));
+        }
+        var traffic = AnswerTally.describeTraffic(
+                start.names().stream().mapToLong(tally::messages).sum(),
+                start.names().stream().mapToLong(tally::requestsOfSenders).sum());
+        var total = "Meanwhile the Directors got " + traffic + ". Of the attempts to send to them, " + failures
+                + " failed, and " + cut + " were cut at a drain's deadline.";
+        return gatewaysWithoutMessageCounts.isEmpty()
+                ? List.of(total)
+                : List.of(
+                        total,
+                        "Not counted are the messages at gateways of an older release: "
+                                + String.join(", ", gatewaysWithoutMessageCounts) + ".");
+    }
+
+    private List<String> whatFailed(JsonObject result) {
+        var lines = new ArrayList<>(totals(result));
         for (var incident : objects(result, "incidents")) {
             lines.add("Incident at gateway %s since %s: %s; %s"
                     .formatted(

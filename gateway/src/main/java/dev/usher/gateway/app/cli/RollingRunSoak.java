@@ -67,13 +67,22 @@ final class RollingRunSoak {
             throw new IOException("the store is unavailable, so its answers at other gateways cannot be judged");
         }
         if (fault == null) {
-            long requests = tally.requests(name);
-            progress.accept(
-                    requests == 0
-                            ? "done; it got no requests to judge it by"
-                            : "done; " + tally.failures(name) + " of " + requests + " requests failed");
+            progress.accept("done; " + describeTraffic());
         }
         return fault;
+    }
+
+    /// Words what the Director has got since its undrain, in messages if its cluster gets any.
+    private String describeTraffic() {
+        long requests = tally.requestsOfSenders(name);
+        long messages = tally.messages(name);
+        long failures = tally.failures(name);
+        if (requests + messages + failures == 0) {
+            return "it got no " + (tally.hasMessages() ? "messages" : "traffic") + " to judge it by";
+        }
+        return tally.hasMessages()
+                ? "it got " + AnswerTally.describeTraffic(messages, requests) + "; failed attempts: " + failures
+                : failures + " of " + requests + " requests failed";
     }
 
     /// The next drain must not reach a gateway before this Director serves there.
@@ -174,13 +183,16 @@ final class RollingRunSoak {
                 .orElse(null);
     }
 
-    private static String describe(String service, ServiceAnswers answers) {
+    /// Words the answers of a service. Where messages flow, the counts include connections and exports, so they are
+    /// called attempts.
+    private String describe(String service, ServiceAnswers answers) {
         var own = answers.own();
-        return "its service %s failed %d of %d requests and keeps %d waiting, while the other Directors failed %d of %d"
+        return "its service %s failed %d of %d %s and keeps %d waiting, while the other Directors failed %d of %d"
                 .formatted(
                         service,
                         own.faults(),
                         own.requests(),
+                        tally.hasMessages() ? "attempts" : "requests",
                         own.waiting(),
                         answers.others().faults(),
                         answers.others().requests());

@@ -80,7 +80,7 @@ final class RolloutRunCommand extends ClusterCommand {
                                 start.names().indexOf(name) + 1, start.names().size(), name);
                 report.add(name, new RollingRunStep(name, poller, options, program, line -> show(prefix + line)).run());
             }
-            print(report.finish(apiClient(), this::commandsToGoOn), RollingRunReport::format);
+            print(report.finish(apiClient(), this::commandsToGoOn), report::format);
             return report.hasStopped() ? FAILED : 0;
         }
     }

@@ -34,7 +34,7 @@ record DirectorReport(
         }
     }
 
-    /// See [DirectorStatus].
+    /// See [DirectorStatus]. The report of a release before 0.7.0 has neither `messages` nor `carriers`.
     record Figures(
             boolean eligible,
             String health,
@@ -42,7 +42,9 @@ record DirectorReport(
             long requests,
             long failures,
             long faults,
-            Map<ServiceName, AnswerCounts> answers) {
+            Map<ServiceName, AnswerCounts> answers,
+            @Nullable Long messages,
+            @Nullable Long carriers) {
 
         static Figures of(Eligibility eligibility, DirectorStatus status) {
             return new Figures(
@@ -52,7 +54,9 @@ record DirectorReport(
                     status.requests(),
                     status.failures(),
                     status.faults(),
-                    status.answers());
+                    status.answers(),
+                    status.messages(),
+                    status.carriers());
         }
     }
 

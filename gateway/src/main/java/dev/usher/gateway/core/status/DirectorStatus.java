@@ -17,6 +17,8 @@ import java.util.Map;
 /// @param healthSinceEpochMillis since when it has this health, by the wall clock
 /// @param answers of each service since the gateway started
 /// @param checksPassed health checks that have passed since the last one that failed
+/// @param messages syslog messages and datagrams that were written to it for the first time
+/// @param carriers how many of `requests` were connections, sessions and exports that carried those messages
 public record DirectorStatus(
         ClusterName cluster,
         DirectorName director,
@@ -31,9 +33,11 @@ public record DirectorStatus(
         long healthSinceEpochMillis,
         DirectorRotationStatus rotation,
         Map<ServiceName, AnswerCounts> answers,
-        long checksPassed) {
+        long checksPassed,
+        long messages,
+        long carriers) {
 
-    /// Without answers.
+    /// Without answers and messages.
     public DirectorStatus(
             ClusterName cluster,
             DirectorName director,
@@ -59,6 +63,8 @@ public record DirectorStatus(
                 healthSinceEpochMillis,
                 rotation,
                 Map.of(),
+                0,
+                0,
                 0);
     }
 

@@ -2513,6 +2513,8 @@ components:
             requests: {type: integer}
             failures: {type: integer}
             faults: {type: integer, description: The failures that count against the Director}
+            messages: {type: [integer, "null"], description: "Syslog messages and datagrams that were written to the Director for the first time; null from a gateway before 0.7.0"}
+            carriers: {type: [integer, "null"], description: "How many of `requests` were connections, sessions and exports that carried those messages; null from a gateway before 0.7.0"}
             answers:
               type: object
               description: For each service

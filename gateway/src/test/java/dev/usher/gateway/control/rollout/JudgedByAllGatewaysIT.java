@@ -371,6 +371,8 @@ class JudgedByAllGatewaysIT {
                     0,
                     DirectorRotationStatus.NOT_CHECKED,
                     director.equals(TARGET) ? Map.of(new ServiceName("http"), answers) : Map.of(),
+                    0,
+                    0,
                     0);
         }
     }

@@ -256,7 +256,9 @@ public final class HealthMonitor implements DataPlaneDirectorStatuses, EndpointF
                 nowMillis - ageMillis,
                 rotation,
                 state.answers(),
-                state.checksPassed());
+                state.checksPassed(),
+                state.messages(),
+                state.carriers());
     }
 
     @Override
