@@ -20,7 +20,12 @@ final class DescribeCommand extends NamedObjectsCommand {
     public Integer call() throws IOException {
         var reader = reader();
         var objects = names.isEmpty() ? reader.all(kind) : reader.named(kind, names);
-        reader.addTraffic(kind, objects);
+        var traffic = new TrafficColumns(reader.client(), kind);
+        if (format == Format.TABLE) {
+            traffic.addSums(objects).forEach(this::note);
+        } else {
+            traffic.addOwn(objects);
+        }
         var texts = new ArrayList<String>();
         for (var object : format == Format.TABLE ? objects : List.<JsonObject>of()) {
             texts.add(describe(reader, object));
@@ -36,6 +41,7 @@ final class DescribeCommand extends NamedObjectsCommand {
     private String describe(ResourceReader reader, JsonObject object) throws IOException {
         var name = object.getString("name");
         var summary = ResourceTable.row(kind, object)
+                .put("MESSAGES/S", TrafficColumns.messageRate(object))
                 .put("SINCE", ResourceTable.condition(object).getValue("since"))
                 .put(
                         "CERTIFICATE EXPIRES",

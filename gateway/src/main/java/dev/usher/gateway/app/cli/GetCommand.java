@@ -166,7 +166,8 @@ final class GetCommand extends ApiCommand {
                             + (names.isEmpty() ? "" : GatewayPrinter.details(kind, items)));
         }
         if (format == Format.TABLE) {
-            reader.addTraffic(kind, items);
+            new TrafficColumns(reader.client(), kind).addSums(items).forEach(this::note);
+            TrafficColumns.notesOnMessages(items).forEach(this::note);
             (kind == ResourceKind.INCIDENT ? IncidentPrinter.notes(page) : DeviceAccountPrinter.notes(page))
                     .forEach(this::note);
             if (kind == ResourceKind.DEVICE) {
@@ -188,7 +189,11 @@ final class GetCommand extends ApiCommand {
     }
 
     private int watch(ResourceReader reader, String query) throws IOException, InterruptedException {
-        var shown = printChanges(Map.of(), read(reader, query));
+        var first = read(reader, query);
+        if (format == Format.TABLE) {
+            new TrafficColumns(reader.client(), kind).notesWithoutTraffic().forEach(this::note);
+        }
+        var shown = printChanges(Map.of(), first);
         int failures = 0;
         while (!out().checkError()) {
             context().sleeper().sleep(POLL_INTERVAL);

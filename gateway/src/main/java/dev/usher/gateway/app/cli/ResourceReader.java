@@ -18,8 +18,6 @@ import java.util.Objects;
 /// @param onlyPools whether other clusters are left out of lists, and refused by name
 record ResourceReader(AdminApiClient client, String cluster, boolean onlyPools) {
 
-    private static final int TRAFFIC_NAMES_MAX = 100;
-
     ResourceReader(AdminApiClient client, String cluster) {
         this(client, cluster, false);
     }
@@ -76,21 +74,6 @@ record ResourceReader(AdminApiClient client, String cluster, boolean onlyPools) 
                     kind.label(object) + " was deleted and created again meanwhile; the new one is left as it is.");
         }
         return latest;
-    }
-
-    /// Adds the key `traffic` to clusters or Directors.
-    void addTraffic(ResourceKind kind, List<JsonObject> objects) throws IOException {
-        for (int from = 0; kind.hasTraffic() && from < objects.size(); from += TRAFFIC_NAMES_MAX) {
-            var batch = objects.subList(from, Math.min(objects.size(), from + TRAFFIC_NAMES_MAX));
-            var names = names(batch);
-            batch.forEach(object -> object.put("traffic", JsonObject.of()));
-            var page = client.find("/" + kind + "-traffic?names=" + String.join(",", names));
-            if (page != null) {
-                AdminApiClient.items(page)
-                        .forEach(item ->
-                                batch.get(names.indexOf(item.getString("name"))).put("traffic", item));
-            }
-        }
     }
 
     static List<String> names(List<JsonObject> objects) {
