@@ -2,7 +2,6 @@ package dev.usher.gateway.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.gateway.core.config.GatewayConfiguration;
 import dev.usher.gateway.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks the links of all Markdown files, and the first configuration that a new user copies.
+/// Checks the links of all Markdown files, and the order of the README. `GuideIT` runs the examples.
 class ManualTest {
 
     private final Path project = SourceFileRules.projectDirectory();
@@ -30,15 +29,20 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeShowsAValidConfiguration(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("gateway.crt"), "certificate");
-        Files.writeString(folder.resolve("gateway.key"), "key");
-        Files.writeString(folder.resolve("token.digest"), "sha256:" + "ab".repeat(32));
-        var yaml = Files.readString(project.resolve("README.md")).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
-
-        var loaded = GatewayConfiguration.parse("usher.yaml", yaml, folder, _ -> "");
-
-        assertThat(loaded.value().clusters().getFirst().directors()).hasSize(3);
+    void theReadmeOpensWithWhatUsherDoesAndThenShowsTheShortestWaysToStart() {
+        assertThat(project.resolve("README.md"))
+                .content()
+                .containsSubsequence(
+                        "TLS",
+                        "allow-lists of CIDRs and ranges",
+                        "bearer tokens",
+                        "Hazelcast",
+                        "rolling updates",
+                        "\ngateway/bin/usher quickstart",
+                        "\nmvn verify",
+                        "(docs/pictures/overview.png)",
+                        "\nusher gateway --listen",
+                        "\nusher init");
     }
 
     @ParameterizedTest

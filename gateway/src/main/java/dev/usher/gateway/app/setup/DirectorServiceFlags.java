@@ -29,7 +29,8 @@ final class DirectorServiceFlags {
             names = "--to-ca",
             paramLabel = "FILE",
             description = "Connects to the Directors with TLS, and trusts only this authority.")
-    private @Nullable Path authority;
+    @Nullable
+    Path authority;
 
     @Option(
             names = "--to-server-name",

@@ -58,6 +58,7 @@ public final class GatewayFlags {
             Map.entry("spool.size", "--spool-size"),
             Map.entry("data_dir", "--spool"),
             Map.entry("store.url", "--store"),
+            Map.entry("listeners[0].flow", "--source-address"),
             Map.entry("source_address", "--source-address"));
 
     /// Reads the word as a file does.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.app.setup;
 
+import dev.usher.foundation.address.HostAndPort;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.pem.KeyFile;
 import dev.usher.gateway.app.command.CertificateCommand;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// The certificate of the gateway that `usher init` sets up: a new one of a new private CA, or the operator's own.
 ///
@@ -34,13 +36,23 @@ record InitCertificate(String host, Path trustedFile, Instant expiry) {
     private static final List<Integer> HOST_TAGS = List.of(2, 7);
 
     /// Adds the same four files as `usher certificate authority` and `usher certificate server gateway` write.
-    static InitCertificate generate(InitFlags flags, Instant now, NewFiles files)
+    static InitCertificate generate(InitFlags flags, GatewayConfiguration configuration, Instant now, NewFiles files)
             throws GeneralSecurityException, IOException {
+        // A port on loopback cannot be reached by the machine's name, so the certificate also names that address.
+        var loopbackHosts = Stream.of(
+                        flags.listenerHasTls()
+                                ? configuration.listeners().getFirst().address()
+                                : null,
+                        flags.adminHasTls() ? configuration.admin().address() : null)
+                .filter(Objects::nonNull)
+                .filter(HostAndPort::isLoopback)
+                .map(HostAndPort::host);
+        var hosts = Stream.concat(flags.hosts.stream(), loopbackHosts);
         var random = new SecureRandom();
         var authority = new CertificateGenerator(now, Duration.ofDays(CertificateCommand.DAYS_MAX), random)
                 .authority(CertificateCommand.AUTHORITY_NAME);
         var server = new CertificateGenerator(now, Duration.ofDays(CertificateCommand.DAYS_DEFAULT), random)
-                .server("gateway", flags.hosts.stream().distinct().toList(), authority);
+                .server("gateway", hosts.distinct().toList(), authority);
         files.add(AUTHORITY, authority.chainPem(), false);
         files.add("ca.key", authority.keyPem(), true);
         files.add(CERTIFICATE, server.chainPem(), false);

@@ -92,7 +92,7 @@ public final class InitCommand extends BaseCommand {
         boolean poolIsSecret = flags.gateway.pool.setsHeaders();
         files.add(CONFIGURATION, documents.gatewayFile(), storeUrl == null && poolIsSecret);
         var certificate = flags.needsNewCertificate()
-                ? InitCertificate.generate(flags, now, files)
+                ? InitCertificate.generate(flags, configuration, now, files)
                 : flags.hasOwnCertificate() ? InitCertificate.checkOwn(flags, configuration, now) : null;
         if (token != null) {
             files.add(TOKEN, token.reveal() + "\n", true);
@@ -174,6 +174,7 @@ public final class InitCommand extends BaseCommand {
         var yaml = JsonToYaml.convert(JsonObject.of("--store", url));
         return ConfigReader.parseYaml("flags", yaml, Path.of(""), context().environment()::get, root -> {
                     var resolved = root.optionalTextWithSecrets("--store");
+                    root.rejectUnknownKeys();
                     return resolved == null ? "" : resolved.reveal();
                 })
                 .value();

@@ -1,6 +1,7 @@
 package dev.usher.gateway.app.setup;
 
 import dev.usher.foundation.configreader.TypedText;
+import dev.usher.foundation.pem.Pem;
 import dev.usher.gateway.control.authentication.FirstUserSetup;
 import dev.usher.gateway.core.config.listener.ListenerKind;
 import io.vertx.core.json.JsonObject;
@@ -31,7 +32,8 @@ record InitDocuments(
             Map.entry(
                     "version", "Written by usher init. A running gateway applies most changes of this file by itself."),
             Map.entry(
-                    "gateway.name", "Each gateway takes the host name of its machine, and names its spools after it."),
+                    "gateway.name",
+                    "Each gateway takes the host name of its machine, so that this file works on all of them."),
             Map.entry("gateway.data_dir", "The gateway keeps its own files here. Paths are relative to this file."),
             Map.entry(
                     "gateway.shutdown",
@@ -69,6 +71,15 @@ record InitDocuments(
         var pool = pool(false);
         // No route names a stored pool, so its health check gives the service its name.
         pool.getJsonObject("health").put("service", flags.gateway.service());
+        var authority = flags.gateway.pool.authorityOfDirectors();
+        if (authority != null) {
+            // A manifest cannot refer to a file here, so it holds the certificates themselves.
+            var pem = Pem.format(InitCertificate.read("--to-ca", authority));
+            var services = pool.getJsonObject("services");
+            services.fieldNames()
+                    .forEach(name ->
+                            services.getJsonObject(name).getJsonObject("tls").put("ca", pem));
+        }
         return "# Written by usher init. usher apply -f creates this pool in the store, or changes it to match.\n"
                 + CommentedYaml.format(JsonObject.of("clusters", List.of(pool)), COMMENTS);
     }

@@ -163,6 +163,9 @@ record InitSummary(
 
     /// The address at which a client reaches what the gateway binds.
     private HostAndPort reached(HostAndPort bound) {
+        if (bound.isLoopback() && !flags.hasOwnCertificate()) {
+            return bound;
+        }
         if (certificate != null) {
             return new HostAndPort(certificate.host(), bound.port());
         }

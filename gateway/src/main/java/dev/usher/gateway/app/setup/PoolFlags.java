@@ -118,6 +118,12 @@ final class PoolFlags {
         return to.connectsWithTls(directors);
     }
 
+    /// The file of `--to-ca`; null without that flag.
+    @Nullable
+    Path authorityOfDirectors() {
+        return to.authority;
+    }
+
     boolean setsHeaders() {
         return to.setsHeaders();
     }
