@@ -177,7 +177,7 @@ final class CreateCommand extends BaseCommand.Group {
         }
     }
 
-    @Command(name = "pool", description = "Creates a cluster of any number of Directors, without sidecars.")
+    @Command(name = "pool", description = "Creates a cluster of up to 64 Directors, without sidecars.")
     static final class NewPool extends ClusterCreation {
         @Option(
                 names = "--directors",
@@ -326,7 +326,8 @@ final class CreateCommand extends BaseCommand.Group {
         @Option(
                 names = "--director",
                 paramLabel = "DIRECTOR",
-                description = "In place of --cluster: the standalone Director that it sends to.")
+                description = "In place of --cluster: the standalone Director to which the Device sends directly."
+ + " This is only a record, as gateways route nothing to a standalone Director.")
         private @Nullable String director;
 
         @Override

@@ -23,8 +23,7 @@ final class OwnGatewayChoice {
     }
 
     /// Returns the line that names a gateway before its answer. The user has not logged in to that gateway, and may
-    /// have
-    /// meant another one.
+    /// have meant another one.
     static String heading(OwnGateway gateway) {
         return "Gateway " + gateway.description() + " (found by its local socket)";
     }

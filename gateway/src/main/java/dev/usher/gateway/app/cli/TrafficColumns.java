@@ -12,8 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the traffic of clusters or Directors, and words the remarks that say whose figures a table shows. The rates
-/// and
-/// failures in a table are those of all gateways, whereas its other columns come from the gateway that answers.
+/// and failures in a table are those of all gateways, whereas its other columns come from the gateway that answers.
 record TrafficColumns(AdminApiClient client, ResourceKind kind) {
 
     private static final int NAMES_MAX = 100;

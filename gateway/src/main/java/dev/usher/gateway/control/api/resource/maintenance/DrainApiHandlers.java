@@ -184,8 +184,7 @@ public record DrainApiHandlers(Vertx vertx, AdminApiDependencies dependencies) {
     }
 
     /// Words the refusal of a drain. A pool must keep one Director, and a cluster with sidecars a majority; both have
-    /// the
-    /// same code. The command line replaces the closing advice with its own.
+    /// the same code. The command line replaces the closing advice with its own.
     private static ProblemException tooFewProblem(DrainResult.TooFewRemaining tooFew) {
         var reason = tooFew.required() == 1
                 ? "%s is the last Director of %s%s (expected: another Director that can take its traffic"
