@@ -20,8 +20,8 @@ try {
   await page.getByLabel('E-mail').fill(email);
   await page.getByLabel('Password').fill(process.env.PASSWORD);
   await page.getByRole('button', { name: 'Log in' }).click();
-  await page.getByRole('link', { name: 'Clusters', exact: true }).first().click();
-  await page.getByRole('heading', { name: 'Clusters', exact: true }).waitFor();
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Clusters' }).click();
+  await page.getByRole('heading', { level: 1, name: /cluster/i }).waitFor();
 
   if (problems.length > 0) throw new Error(`errors of the pages: ${problems.join('; ')} (expected: none)`);
 } finally {
