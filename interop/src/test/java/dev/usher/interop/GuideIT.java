@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the numbered steps of `docs/getting-started.md` and `docs/cluster-tutorial.md`, with nothing changed but
-/// ports: `sh` is pasted into a shell, `text` is part of what the block before printed, and `yaml` configures an
-/// exporter of the OpenTelemetry SDK.
+/// Runs the examples of the README, of both tutorials and of Production. In the tutorials nothing is changed but
+/// ports: `sh` is pasted into a shell, and `text` is part of what the block before printed. `yaml` is the gateway's
+/// whole file, or entries that the reader adds to it, or the configuration of an exporter of the OpenTelemetry SDK.
 @Order(1)
 @Tag("peers")
 class GuideIT {
@@ -35,6 +36,23 @@ class GuideIT {
 
     /// All digits of a port but the last one, which may be a variable.
     private static final Pattern PORT = Pattern.compile("\\b(543|[89]\\d\\d)(?=(\\d|\\$n)\\b)");
+
+    private static final String UNTIL_SERVED = " -fsS --retry 60 --retry-delay 1 --retry-all-errors";
+    private static final String ANSWER = "{\"director\":\"director-";
+
+    /// Copies the folder `1`, and runs a command in each of the two folders. The metrics port has no flag.
+    private static final String START_TWO_MACHINES = """
+            cp -Rp ../1 ../2
+            sed -i 's/:946[4]"/:9464"/' usher.yaml
+            sed -i 's/:946[4]"/:9465"/; s/:8443"/:8444"/; s/:8480"/:8481"/; s/:8514"/:8515"/' ../2/usher.yaml
+            for n in 1 2; do
+              usher director director-$n 900$n > /dev/null &
+              (cd ../$n && exec unshare --map-root-user --uts sh -c "hostname machine-$n && exec %s" > gateway.log 2>&1) &
+            done
+            for port in 8480 8481; do
+              curl -fs --retry 90 --retry-delay 1 --retry-all-errors --cacert ca.crt https://localhost:$port/readyz
+            done
+            """;
 
     /// As in `docs/operate/store.md`.
     private static final String RESTORE_SQLITE = """
@@ -65,44 +83,75 @@ class GuideIT {
 
     @Test
     void everyBlockOfGettingStartedWorks() throws IOException {
-        try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
+        try (var shell = newShell()) {
             // The page leaves the admin port at its default, which another test may have.
-            var admin = "127.0.0.1:" + FreePorts.reserveConsecutive(1);
-            var steps = page("getting-started.md")
-                    .replace(" --listen ", " --admin " + admin + " --listen ")
-                    .replace("version: 1\n", "version: 1\nadmin: {address: \"" + admin + "\"}\n");
-
-            runSteps(shell, steps);
+            runSteps(shell, page("getting-started.md").replace(" --listen ", " --admin 127.0.0.1:8480 --listen "));
 
             assertThat(shell.run("cat gateway.log")).doesNotContain("ERROR");
         }
     }
 
     @Test
-    void theReadmesExampleWorksAlsoAfterAReload() throws IOException {
+    void theReadmesOneLineAndTheCommandsThatInitPrintsWork() throws IOException {
         var readme = page("../README.md");
-        var file = withFreePorts(find("(?s)```yaml\n(.*?)```", readme));
-        var admin = "127.0.0.1:" + FreePorts.reserveConsecutive(1);
-        var sendWithToken = "send -H \"Authorization: Bearer $TOKEN\"";
-        try (var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
-            // The README leaves the admin port at its default, which another test may have.
-            shell.run("""
-                    export PATH="$PWD/gateway/bin:$PATH"
-                    cd
-                    cat > usher.yaml <<'EOF'
-                    %s
-                    admin: {address: "%s"}
-                    EOF
-                    """.formatted(file, admin));
+        var blocks = blocksOf(readme.substring(readme.indexOf("\n## ")));
+        // The README leaves these ports at their defaults, which another test may have.
+        var admin = " --admin 127.0.0.1:8480";
+        assertThat(blocks).hasSize(4);
+        try (var shell = newShell()) {
+            shell.run(withFreePorts(blocks.get(0) + "\n" + blocks.get(1) + admin + " & GATEWAY=$!"));
+            assertThat(shell.run(withFreePorts("curl -d hello http://localhost:8080/") + UNTIL_SERVED))
+                    .contains(ANSWER);
+            shell.run("kill $GATEWAY; wait $GATEWAY");
 
-            runSteps(shell, find("(?s)```yaml.*?```\n+(.*?```text.*?```)", readme));
-            shell.run(find("`(usher reload .*?)`", readme));
+            var printed = shell.run(withFreePorts(blocks.get(2) + admin + " --listen :8443"));
+            assertShows(withFreePorts(blocks.get(3)), printed);
+            shell.run(command("Start", printed) + " > gateway.log 2>&1 &");
 
-            assertThat(shell.run(sendWithToken)).contains("director-");
-            assertThat(shell.run(sendWithToken + " -4 --interface 127.0.0.2 || echo closed"))
+            var send = command("Send", printed);
+            assertThat(shell.run(send + UNTIL_SERVED)).contains(ANSWER);
+            assertThat(shell.run(send.replaceFirst("-H \"Authorization.*?\"", "")))
+                    .contains("token_missing");
+            assertThat(shell.run(send + " -4 --interface 127.0.0.2 || echo closed"))
                     .contains("closed");
-            assertThat(shell.run("usher explain --listener agents --source ::1 --token agents --url http://" + admin))
-                    .contains("would be served");
+        }
+    }
+
+    @Test
+    void productionShowsWhatItsCommandWritesAndPrints() throws IOException {
+        var blocks = blocksOf(page("production.md"));
+        try (var shell = newShell()) {
+            var printed = shell.run("export PGPASSWORD=change-me\n" + blocks.get(1));
+
+            assertShows(blocks.get(2), printed);
+            assertIsFile(blocks.get(0), shell.run("cat usher.yaml"));
+        }
+    }
+
+    /// Each machine is a namespace with its own host name. Both share the network, so their ports differ.
+    @Test
+    void theFolderOfProductionServesOnTwoMachinesWithDifferentNames() throws IOException {
+        var init = blocksOf(page("production.md"))
+                .get(1)
+                .replace("db.example.com/usher?sslmode=verify-full", "127.0.0.1:5432/postgres")
+                .replace("telemetry.example.com", "localhost")
+                .replace("10.0.0.11:4318,10.0.0.12:4318", "127.0.0.1:9001,127.0.0.1:9002")
+                .replace("10.0.0.0/8", "127.0.0.1,::1")
+                .replace(":5514", ":8514 --listen :8443 --admin :8480");
+        try (var _ = new ShellPostgresql(databaseFolder, Integer.parseInt(withFreePorts("5432")));
+                var shell = newShell()) {
+            var printed = shell.run(withFreePorts("export PGPASSWORD=change-me\nmkdir 1\ncd 1\n" + init));
+            shell.run(withFreePorts(START_TWO_MACHINES).formatted(command("Start", printed)));
+            for (var label : List.of("Log in", "Pool", "Token")) {
+                shell.run(command(label, printed));
+            }
+
+            var send = command("Send", printed) + UNTIL_SERVED;
+            assertThat(shell.run(send)).contains(ANSWER);
+            assertThat(shell.run(send.replace(withFreePorts(":8443"), withFreePorts(":8444"))))
+                    .contains(ANSWER);
+            assertThat(shell.run("usher get gateways")).contains("machine-1", "machine-2");
+            assertThat(shell.run("cat ../*/gateway.log")).doesNotContain("ERROR");
         }
     }
 
@@ -110,7 +159,7 @@ class GuideIT {
     @Tag("soak")
     void everyBlockOfTheClusterTutorialWorksAcrossRestores() throws IOException {
         try (var _ = new ShellPostgresql(databaseFolder, Integer.parseInt(withFreePorts("5432")));
-                var shell = new GuideShell(folder, ChildJvm.projectFile("."))) {
+                var shell = newShell()) {
             try {
                 var parts = page("cluster-tutorial.md").split("(?m)^(?=## [67]\\. )", -1);
                 runSteps(shell, parts[0]);
@@ -128,6 +177,34 @@ class GuideIT {
                 throw failure;
             }
         }
+    }
+
+    /// A shell in an empty home folder, with `usher` on its path.
+    private GuideShell newShell() throws IOException {
+        var shell = new GuideShell(folder, ChildJvm.projectFile("."));
+        shell.run("export PATH=\"$PATH:$PWD/gateway/bin\"; cd");
+        return shell;
+    }
+
+    private static List<String> blocksOf(String page) {
+        return BLOCK.matcher(page)
+                .results()
+                .map(block -> block.group(2).strip())
+                .toList();
+    }
+
+    /// The command that `usher init` has printed after this label.
+    private static String command(String label, String printed) {
+        return find("(?m)^" + label + ": +(.*)", printed);
+    }
+
+    /// In a page, `…` stands for any text.
+    private static void assertShows(String shown, String printed) {
+        assertThat(printed).containsSubsequence(shown.strip().split("[…\n]+", -1));
+    }
+
+    private static void assertIsFile(String shown, String file) {
+        assertThat(file.strip()).matches(Pattern.quote(shown.strip()).replace("…", "\\E.*\\Q"));
     }
 
     private void runSteps(GuideShell shell, String guide) throws IOException {
@@ -156,16 +233,29 @@ class GuideIT {
         for (var block : blocks) {
             switch (block.group(1)) {
                 case "sh" -> printed = shell.run(block.group(2));
-                case "text" ->
-                    assertThat(printed)
-                            .containsSubsequence(block.group(2).strip().split("[…\n]+", -1));
-                case "yaml" -> sendLikeAgent(shell, block.group(2));
+                case "text" -> assertShows(block.group(2), printed);
+                case "yaml" -> useYaml(shell, block.group(2));
                 default -> throw new AssertionError(block.group() + " (expected: sh, text or yaml)");
             }
         }
         if (!blocks.isEmpty()) {
             double seconds = (Ticker.system().nanos() - start) / 1e9;
             System.out.printf(Locale.ROOT, "%6.1f s  %s%n", seconds, find("(.*)", step));
+        }
+    }
+
+    private void useYaml(GuideShell shell, String yaml) throws IOException {
+        var file = Path.of(shell.variable("PWD"), "usher.yaml");
+        if (yaml.startsWith("exporters:")) {
+            sendLikeAgent(shell, yaml);
+        } else if (yaml.contains("\nversion: 1\n")) {
+            assertIsFile(yaml, Files.readString(file));
+        } else {
+            var edited = Files.readString(file);
+            for (var list : yaml.split("(?m)^(?=\\w+:$)", -1)) {
+                edited = edited.replace("\n" + find("(.*\n)", list), "\n" + list);
+            }
+            Files.writeString(file, edited);
         }
     }
 
