@@ -157,6 +157,10 @@ public final class GatewayFlags {
         }
         spool.checkSizeHasFolder();
         checkCombination(listensWithTls());
+        if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
+            throw new IllegalArgumentException(
+                    "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
+        }
         Function<Path, String> absolute = path -> path.toAbsolutePath().toString();
         var listener = listener();
         var gateway = new JsonObject();
@@ -248,10 +252,6 @@ public final class GatewayFlags {
         pool.check();
         spool.check();
         checkDirectorProtocol();
-        if (spool.folder != null && !isUdp() && protocol != ListenerKind.SYSLOG) {
-            throw new IllegalArgumentException(
-                    "--protocol: " + service() + " (expected: syslog, udp or flow with --spool)");
-        }
         var forRequests = flagForRequests();
         if (forRequests != null && protocol != ListenerKind.HTTP && protocol != ListenerKind.GRPC) {
             throw new IllegalArgumentException(

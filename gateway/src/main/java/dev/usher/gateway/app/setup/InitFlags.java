@@ -158,6 +158,9 @@ final class InitFlags {
                 (gateway.certificate == null) == (gateway.key == null),
                 "missing: " + (gateway.key == null ? "--tls-key" : "--tls-certificate")
                         + " (expected: both --tls-certificate and --tls-key)");
+        require(
+                gateway.pool.sources == null || !gateway.pool.sources.isEmpty(),
+                "--allow: no address (expected: at least one address, range or CIDR)");
         boolean hasAnonymousSenders = syslogAddress != null || (!usesToken() && gateway.clientAuthority == null);
         require(
                 !hasAnonymousSenders || gateway.pool.sources != null,
@@ -169,9 +172,9 @@ final class InitFlags {
         var wrongProtocol = "--protocol: " + gateway.service() + " (expected: ";
         require(expires == null || usesToken(), wrongProtocol + "http or grpc with --expires)");
         require(syslogAddress == null || gateway.protocol == ListenerKind.HTTP, wrongProtocol + "http with --syslog)");
-        require(
-                !gateway.spool.hasSize() || syslogAddress != null || gateway.isUdp() || gateway.mayBeSyslog(),
-                wrongProtocol + "syslog, udp or flow with --spool-size)");
+        boolean hasSpool = syslogAddress != null || gateway.isUdp() || gateway.mayBeSyslog();
+        require(hasSpool || gateway.spoolFolder() == null, wrongProtocol + "syslog, udp or flow with --spool)");
+        require(hasSpool || !gateway.spool.hasSize(), wrongProtocol + "syslog, udp or flow with --spool-size)");
         boolean flow = gateway.protocol == ListenerKind.FLOW;
         require(sourceAddress == null || flow, wrongProtocol + "flow with --source-address)");
         require(

@@ -80,7 +80,7 @@ class InitCommandTest {
     @ValueSource(
             strings = {
                 "HTTP",
-                "HTTP --syslog 5514 --spool-size 2GiB --expires never",
+                "HTTP --syslog 5514 --spool /var/spool/usher --spool-size 2GiB --expires never",
                 "HTTP --ingest otlp_grpc",
                 "HTTP --ingest otlp_http,otlp_grpc --hash-on token --admin 0.0.0.0:9000",
                 "HTTP --protocol grpc --listen 4317 --health-check grpc",
@@ -125,7 +125,8 @@ class InitCommandTest {
             HTTP --protocol flow --source-address none | --source-address
             HTTP --protocol syslog --expires 1y | http or grpc with --expires
             HTTP --to-header Authorization:s3cret | flag: --ingest
-            HTTP --allow , | --allow
+            --to 192.0.2.1:1 --host localhost --allow , | --allow: no address
+            HTTP --spool spool | with --spool)
             HTTP --spool-size 1GiB | with --spool-size
             HTTP --protocol syslog --spool-size 10GB | --spool-size:
             HTTP --otlp-grpc-port 0 | --otlp-grpc-port: 0

@@ -20,20 +20,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class RolesTest {
-    private static final String FILE = """
-            version: 1
-            store:
-            listeners: [{name: agents, address: "127.0.0.1:8080", target: {cluster_of: token, service: http}}]
-            admin:
-              users: [{email: a@example.com, password_hash: "%s", permissions: %s}]
-              api_tokens: [{name: ci, email: a@example.com, digest: "sha256:%3$s", permissions: %2$s}]
-              oidc:
-                issuer: https://login.example.com
-                client_id: usher
-                redirect_url: https://usher.example.com/login
-                groups: [{name: staff, permissions: %2$s}]
-            """;
-
     private static final String HASH = "$argon2id$v=19$m=65536,t=3,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
 
     @Test
@@ -70,7 +56,19 @@ class RolesTest {
     }
 
     private static AdminSettings read(String permissions) {
-        var text = FILE.formatted(HASH, permissions, "ab".repeat(32));
+        var text = """
+            version: 1
+            store:
+            listeners: [{name: agents, address: "127.0.0.1:8080", target: {cluster_of: token, service: http}}]
+            admin:
+              users: [{email: a@example.com, password_hash: "%s", permissions: %s}]
+              api_tokens: [{name: ci, email: a@example.com, digest: "sha256:%3$s", permissions: %2$s}]
+              oidc:
+                issuer: https://login.example.com
+                client_id: usher
+                redirect_url: https://usher.example.com/login
+                groups: [{name: staff, permissions: %2$s}]
+            """.formatted(HASH, permissions, "ab".repeat(32));
         return GatewayConfiguration.parse("usher.yaml", text, Path.of(""), _ -> null)
                 .value()
                 .admin();
