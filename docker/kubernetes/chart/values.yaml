@@ -1,12 +1,52 @@
-# Required: where you have pushed the image that docker/package builds, with its tag.
+# Usher's image, with its tag. The chart of a release has this set. With the chart from the repository, give the
+# address to which you have pushed the image that docker/package builds.
 image: ""
 imagePullSecrets: []
 clusterDomain: cluster.local
 # For the volumes of gateways and sidecars. Empty means the default class.
 storageClass: ""
 
+store:
+  # With true, the gateways keep clusters, tokens and users in the PostgreSQL database that the Secret usher-store names.
+  # With false, they need no database and balance over `pool`. Set directors.enabled to false as well.
+  enabled: true
+
+# The collectors behind gateways without a store. In the gateways' configuration they are the pool `main`.
+pool:
+  # The DNS name of the collectors' headless Service, such as collectors.monitoring.svc.
+  discover: ""
+  # The collectors' ports, by the name of their service. Set one to null if your collectors do not have it.
+  services: {otlp_grpc: 4317, otlp_http: 4318}
+  # The allow-list: the IP addresses, ranges and CIDR blocks that may send. An empty list admits every address.
+  allow: []
+  # If this list has entries, each sender needs one of these tokens. `usher token new --name NAME` prints a token and
+  # its entry, which has only a digest: {name: agents, digest: "sha256:...", expires: unlimited}.
+  tokens: []
+  # Any other setting of the pool, such as `health: {port: 13133, path: /}` or `balancing: {hash_on: trace_id}`.
+  config: {}
+
+tls:
+  # The Secret with the gateways' certificate in tls.crt and tls.key, as cert-manager writes it. A renewal needs no restart.
+  # Empty means the Secret usher-tls with a store, and no TLS without a store.
+  secretName: ""
+
+# A HorizontalPodAutoscaler in place of gateway.replicas. It is for gateways with neither a store nor a volume.
+autoscaling:
+  enabled: false
+  minReplicas: 2
+  maxReplicas: 10
+  # The percentage of gateway.resources.requests.cpu that the average gateway should use.
+  targetCPUUtilizationPercentage: 70
+
+# A ServiceMonitor, with which the Prometheus Operator scrapes each gateway as the job `usher`.
+serviceMonitor:
+  enabled: false
+  # The labels by which your Prometheus selects ServiceMonitors, such as {release: kube-prometheus-stack}.
+  labels: {}
+  interval: 30s
+
 gateway:
-  # The certificate in the Secret usher-tls must name each gateway.
+  # With a store, the gateways' certificate must name each gateway.
   replicas: 2
   # Java allows a quarter of the memory limit for the heap, and as much for buffers. The other half is for the
   # JVM itself, TLS and the kernel's socket buffers. No CPU limit: throttling would stop the event loops.
@@ -14,58 +54,25 @@ gateway:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
   # Each gateway's volume. It needs a tenth more than all spools together, and at least 512Mi more.
-  # Changing it later takes the steps in docs/install/kubernetes.md.
-  volumeSize: 1Gi
+  # Empty means 1Gi with a store, and no volume without a store.
+  # Changing the size later takes the steps in docs/install/kubernetes.md.
+  volumeSize: ""
   # A pod that stops goes on serving for this long. The load balancer must notice the stop within that time.
   preStopSeconds: 30
   # The exchanges in flight then have this long to finish.
   drainSeconds: 30
   nodeSelector: {}
   tolerations: []
-  # The gateways' configuration file. The chart adds their names, their store, and the addresses admin, control and metrics.
-  # Each listener becomes a port of a Service. Where Kubernetes does not allow its name, the port gets another.
-  # It becomes a ConfigMap. So add an issuer's proxy with a password to the Secret usher-store, and write ${file:KEY}.
+  # The gateways' configuration file. The chart adds the gateways' names, the store or the pool, and the gateways' own addresses.
+  # Unless you write `listeners` here, the chart takes them from its file listeners/with-store.yaml or listeners/without-store.yaml.
+  # Each listener becomes a port of a Service. If Kubernetes does not allow the listener's name, the port gets another name.
+  # The file becomes a ConfigMap, so write no password here. Add the password to the Secret usher-store, and write ${file:KEY}.
   config:
     gateway:
       event_loops: 2
     log:
       format: json
       access: {format: json}
-    listeners:
-      - name: agents
-        address: 0.0.0.0:8443
-        tls:
-          certificates: [{cert_file: tls.crt, key_file: tls.key}]
-        routes:
-          # Recommended: with these two, each token leads to its cluster, and a new cluster needs no route. They are
-          # no default, because an upgrade of the chart must not change where senders go.
-          # - {match: {path_prefix: /v1/}, target: {cluster_of: token, service: otlp_http}}
-          # - {target: {cluster_of: token, service: otlp_grpc}}
-          - {match: {path_prefix: /v1/}, target: {cluster: main, service: otlp_http}}
-          - {target: {cluster: main, service: otlp_grpc}}
-      # Devices send no token: only the cluster's allow-list protects these two.
-      - name: syslog-tcp
-        protocol: tcp
-        address: 0.0.0.0:5514
-        token: not_required
-        framing: auto
-        director_framing: lf
-        source_address: syslog_header
-        # Both spools must fit into gateway.volumeSize.
-        spool: {size: 256MiB}
-        # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
-        # routes: [{target: {cluster_of: device, service: syslog_tcp}}, {target: {cluster: main, service: syslog_tcp}}]
-        target: {cluster: main, service: syslog_tcp}
-      - name: syslog-udp
-        protocol: udp
-        address: 0.0.0.0:5514
-        token: not_required
-        session: none
-        source_address: syslog_header
-        spool: {size: 256MiB}
-        # Recommended in place of target: a registered Device goes to its cluster, and any other to main.
-        # routes: [{target: {cluster_of: device, service: syslog_udp}}, {target: {cluster: main, service: syslog_udp}}]
-        target: {cluster: main, service: syslog_udp}
 
 services:
   # Many clouds give no load balancer to a Service with both protocols. With false, the Service usher has all ports.
@@ -73,10 +80,10 @@ services:
   # The port that senders use, by the listener's name, if it is not the listener's own: {agents: 443, syslog-udp: 514}.
   # Keep the listeners themselves above 1023, as CRI-O and containerd before 2.0 let only root bind lower ports.
   ports: {}
-  # The Service usher.
-  tcp: {type: LoadBalancer, loadBalancerClass: "", annotations: {}}
+  # The Service usher. An empty type means LoadBalancer with a store, and ClusterIP without a store.
+  tcp: {type: "", loadBalancerClass: "", annotations: {}}
   # The Service usher-udp.
-  udp: {type: LoadBalancer, loadBalancerClass: "", annotations: {}}
+  udp: {type: "", loadBalancerClass: "", annotations: {}}
 
 directors:
   # With false the chart runs only gateways, for collectors that run elsewhere.

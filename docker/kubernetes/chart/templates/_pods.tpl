@@ -1,6 +1,6 @@
-{{/* What the pods of gateways and Directors share. Takes the label's value (name), their values (own) and all values (all). */}}
+{{/* Returns the fields that the pods of gateways and Directors share. Takes their labels (labels), their values (own) and the context (root). */}}
 {{- define "usher.pod" -}}
-imagePullSecrets: {{ toJson .all.imagePullSecrets }}
+imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
 nodeSelector: {{ toJson .own.nodeSelector }}
 tolerations: {{ toJson .own.tolerations }}
 {{- /* Only for a configuration that names these files, as an issuer of JWTs does. */}}
@@ -16,15 +16,38 @@ securityContext:
 topologySpreadConstraints:
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1
-    whenUnsatisfiable: DoNotSchedule
+    {{- /* Gateways without a store scale freely, so one full node must not keep further pods from starting. */}}
+    whenUnsatisfiable: {{ if include "usher.hasStore" .root }}DoNotSchedule{{ else }}ScheduleAnyway{{ end }}
     nodeTaintsPolicy: Honor
     labelSelector:
-      matchLabels: {app.kubernetes.io/name: {{ .name }} }
+      matchLabels: { {{- .labels }} }
   - topologyKey: topology.kubernetes.io/zone
     maxSkew: 1
     whenUnsatisfiable: ScheduleAnyway
     labelSelector:
-      matchLabels: {app.kubernetes.io/name: {{ .name }} }
+      matchLabels: { {{- .labels }} }
+{{- end }}
+
+{{/*
+Returns the action of a gateway's probe. Takes the section `admin` of the configuration (admin) and the path to request (path).
+Without TLS the admin address is on loopback, which the kubelet cannot reach. Bash then makes the request inside the container.
+*/}}
+{{- define "usher.probe" -}}
+{{- $port := include "usher.port" .admin }}
+{{- if .admin.tls -}}
+httpGet: {scheme: HTTPS, port: {{ $port }}, path: {{ .path }}}
+{{- else -}}
+exec:
+  command:
+    - bash
+    - -ec
+    - |
+      exec 3<>/dev/tcp/127.0.0.1/{{ $port }}
+      printf 'GET {{ .path }} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
+      read -r _ status _ <&3
+      echo "{{ .path }}: $status"
+      [[ $status == 200 ]]
+{{- end }}
 {{- end }}
 
 {{- define "usher.image" -}}

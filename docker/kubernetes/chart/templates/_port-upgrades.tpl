@@ -9,7 +9,7 @@ the other numbers. These templates give it only lists that it merges correctly.
 {{- define "usher.mergesByNumber" -}}
 {{- if .object }}
   {{- $operations := list }}
-  {{- range list .object (lookup "apps/v1" "StatefulSet" .root.Release.Namespace "gateway") }}
+  {{- range list .object (lookup "apps/v1" (include "usher.workloadKind" .root) .root.Release.Namespace (include "usher.workloadName" .root)) }}
     {{- range dig "metadata" "managedFields" list . }}
       {{- if hasPrefix "helm" .manager }}{{ $operations = append $operations .operation }}{{ end }}
     {{- end }}
@@ -41,7 +41,7 @@ the other numbers. These templates give it only lists that it merges correctly.
   {{- $wanted = append $wanted (omit . "listener") }}
   {{- $_ := set $numbers .name .port }}
 {{- end }}
-{{- $object := lookup "apps/v1" "StatefulSet" .Release.Namespace "gateway" }}
+{{- $object := lookup "apps/v1" (include "usher.workloadKind" .) .Release.Namespace (include "usher.workloadName" .) }}
 {{- $installed := list }}
 {{- range dig "spec" "template" "spec" "containers" list $object }}
   {{- range eq .name "gateway" | ternary .ports list }}

@@ -10,9 +10,9 @@
       requests: {storage: {{ .size }} }
 {{- end }}
 
-{{/* `helm upgrade --reuse-values` gives a new key no default. */}}
+{{/* Returns the size of each gateway's volume, or nothing if the gateways have no volume. */}}
 {{- define "usher.volumeSize" -}}
-{{ .Values.gateway.volumeSize | default "1Gi" }}
+{{ .Values.gateway.volumeSize | default (include "usher.hasStore" . | empty | ternary "" "1Gi") }}
 {{- end }}
 
 {{/* Takes a size as Kubernetes or Usher writes it. The gateway itself refuses a spool's size that is neither. */}}
@@ -22,10 +22,10 @@
 {{- mulf (regexFind "[0-9.]+" $text | float64) (get $units (regexFind "[kmgt]i?" $text) | default 1) | int64 }}
 {{- end }}
 
-{{/* Takes a gateway's configuration, and returns the sum of its spools' sizes. */}}
+{{/* Takes a list of listeners, and returns the sum of its spools' sizes. */}}
 {{- define "usher.spoolBytes" -}}
 {{- $sum := 0 }}
-{{- range .listeners }}
+{{- range . }}
 {{- if kindIs "map" .spool }}
 {{- $sum = add $sum (include "usher.bytes" (.spool.size | default "1GiB")) }}
 {{- end }}
@@ -36,29 +36,38 @@
 {{/* Says why the spools do not fit into the gateways' volume, or nothing. */}}
 {{- define "usher.spoolMistake" -}}
 {{- $size := include "usher.volumeSize" . }}
-{{- $spools := include "usher.spoolBytes" .Values.gateway.config | int64 }}
+{{- $listeners := include "usher.listeners" . | fromJsonArray }}
+{{- $spools := include "usher.spoolBytes" $listeners | int64 }}
 {{- /* The rest is for the file system, the store copy, and what a gateway that stops writes beyond `spool.size`. */}}
 {{- $needed := add $spools (max (div $spools 10) 536870912) }}
 {{- if and $spools (gt $needed (include "usher.bytes" $size | int64)) }}
-{{- printf "gateway.volumeSize: %s (expected: at least %dMi, or a smaller spool.size in gateway.config.listeners). " $size (div (add $needed 1048575) 1048576) }}
+{{- $mebibytes := div (add $needed 1048575) 1048576 }}
+{{- if $size }}
+{{- printf "gateway.volumeSize: %s (expected: at least %dMi, or a smaller spool.size in gateway.config.listeners). " $size $mebibytes }}
+{{- else }}
+{{- printf "gateway.volumeSize: missing (expected: at least %dMi, as a spool without a volume is lost with its pod). " $mebibytes }}
 {{- end }}
-{{- range .Values.gateway.config.listeners }}
+{{- end }}
+{{- range $listeners }}
 {{- if and (kindIs "map" .spool) (regexMatch "^/tmp(/|$)" (toString .spool.dir)) }}
 {{- printf "spool.dir of %s: %s (expected: below /var/lib/usher, as /tmp has 64Mi and ends with the pod). " .name .spool.dir }}
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* An upgrade that enlarges no spool is never refused for the spools, as chart 0.2.0 installed any; NOTES.txt warns. */}}
+{{/*
+Refuses spools that do not fit into the gateways' volume, and a new size of that volume. Chart 0.2.0, which always had a store,
+installed spools of any size. So an upgrade with a store is refused only if it enlarges the spools; otherwise NOTES.txt warns.
+*/}}
 {{- define "usher.checkVolume" -}}
-{{- $enlarged := .Release.IsInstall }}
+{{- $enlarged := or .Release.IsInstall (not (include "usher.hasStore" .)) }}
 {{- if .Release.IsUpgrade }}
-{{- with lookup "v1" "ConfigMap" .Release.Namespace "usher-gateway" }}
-{{- $installed := include "usher.spoolBytes" (get .data "gateway.yaml" | fromYaml) | int64 }}
-{{- $enlarged = gt (include "usher.spoolBytes" $.Values.gateway.config | int64) $installed }}
+{{- with and (not $enlarged) (lookup "v1" "ConfigMap" .Release.Namespace "usher-gateway") }}
+{{- $installed := include "usher.spoolBytes" (get .data "gateway.yaml" | fromYaml).listeners | int64 }}
+{{- $enlarged = gt (include "usher.spoolBytes" (include "usher.listeners" $ | fromJsonArray) | int64) $installed }}
 {{- end }}
 {{- /* Kubernetes refuses this too, but only after Helm has given the running gateways their larger spools. */}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "gateway" }}
+{{- with and (include "usher.volumeSize" .) (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "usher.workloadName" .)) }}
 {{- $installed := (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
 {{- $size := include "usher.volumeSize" $ }}
 {{- if ne (include "usher.bytes" $size) (include "usher.bytes" $installed) }}

@@ -33,7 +33,7 @@ spec:
     spec:
       # The last 30 s are for the Director to deliver what it has.
       terminationGracePeriodSeconds: {{ add .Values.directors.drainSeconds 30 }}
-      {{- include "usher.pod" (dict "name" "usher-director" "own" .Values.directors "all" .Values) | nindent 6 }}
+      {{- include "usher.pod" (dict "labels" "app.kubernetes.io/name: usher-director" "own" .Values.directors "root" .) | nindent 6 }}
       # The Director is here on purpose. The kubelet stops such a container only after all of `containers` have ended,
       # and the sidecar ends when the gateways have drained the Director.
       initContainers:

@@ -1,4 +1,9 @@
+{{- include "usher.checkValues" . }}
 {{- include "usher.checkVolume" . }}
+{{- $hasStore := include "usher.hasStore" . }}
+{{- $volumeSize := include "usher.volumeSize" . }}
+{{- $name := include "usher.workloadName" . }}
+{{- $labels := include "usher.gatewayLabels" . }}
 {{- $file := include "usher.gatewayFile" . }}
 {{- $config := fromYaml $file }}
 {{- $own := pick $config "admin" "control" "metrics" }}
@@ -6,31 +11,41 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: usher-gateway
+  name: {{ include "usher.name" . }}-gateway
 data:
   gateway.yaml: |
     {{- nindent 4 $file }}
 ---
+{{- if $hasStore }}
 # A StatefulSet, as each gateway needs a name that stays, and an address of its own for the sidecars.
+{{- end }}
 apiVersion: apps/v1
-kind: StatefulSet
+kind: {{ include "usher.workloadKind" . }}
 metadata:
-  name: gateway
+  name: {{ $name }}
 spec:
+  {{- if not (.Values.autoscaling).enabled }}
   replicas: {{ .Values.gateway.replicas }}
-  serviceName: gateway
+  {{- end }}
+  {{- if $volumeSize }}
+  serviceName: {{ $name }}
   podManagementPolicy: Parallel
+  {{- else }}
+  # An old pod stops only when a new pod is ready to take its place.
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 25%}
+  {{- end }}
   selector:
-    matchLabels: {app.kubernetes.io/name: usher-gateway}
+    matchLabels: { {{- $labels }}}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: usher-gateway}
+      labels: { {{- $labels }}}
       # A change of the file replaces the pods, one at a time.
       annotations: {checksum/config: {{ sha256sum $file | quote }} }
     spec:
       # The last 15 s are for closing connections and the store.
       terminationGracePeriodSeconds: {{ add .Values.gateway.preStopSeconds .Values.gateway.drainSeconds 15 }}
-      {{- include "usher.pod" (dict "name" "usher-gateway" "own" .Values.gateway "all" .Values) | nindent 6 }}
+      {{- include "usher.pod" (dict "labels" $labels "own" .Values.gateway "root" .) | nindent 6 }}
       containers:
         - name: gateway
           image: {{ include "usher.image" . }}
@@ -39,11 +54,13 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            {{- if $hasStore }}
             - name: POD_HOST
               value: $(POD_NAME).{{ include "usher.gatewayDomain" . }}
             # A new pod warms up for as long as another one is ready.
             - name: USHER_WARM_UP_PEER
               value: gateway-ready.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:{{ $admin }}
+            {{- end }}
           ports:
             {{- range include "usher.podPorts" . | fromJsonArray }}
             - {name: {{ quote .name }}, containerPort: {{ .port }}, protocol: {{ .protocol }} }
@@ -52,19 +69,21 @@ spec:
           lifecycle:
             preStop:
               exec: {command: [sleep, {{ quote .Values.gateway.preStopSeconds }}]}
+          {{- if $config.admin.tls }}
           # An admin address other than loopback has TLS. The kubelet does not verify the certificate.
+          {{- end }}
           startupProbe:
-            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /livez}
+            {{- include "usher.probe" (dict "admin" $config.admin "path" "/livez") | nindent 12 }}
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 240 # with the longest warm-up
           readinessProbe:
-            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /readyz}
+            {{- include "usher.probe" (dict "admin" $config.admin "path" "/readyz") | nindent 12 }}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
           livenessProbe:
-            httpGet: {scheme: HTTPS, port: {{ $admin }}, path: /livez}
+            {{- include "usher.probe" (dict "admin" $config.admin "path" "/livez") | nindent 12 }}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 3
@@ -81,14 +100,25 @@ spec:
         - name: config
           projected:
             sources:
-              - configMap: {name: usher-gateway}
-              - secret: {name: usher-tls}
+              - configMap: {name: {{ include "usher.name" . }}-gateway}
+              {{- /* The kubelet updates these files when a Secret is renewed, because they are mounted without subPath. */}}
+              {{- with include "usher.tlsSecret" . }}
+              - secret: {name: {{ toYaml . }}}
+              {{- end }}
+              {{- if $hasStore }}
               - secret: {name: usher-store}
+              {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
+  {{- if $volumeSize }}
   # For the spools, and for the copy of the store, with which a new pod serves while PostgreSQL is away.
   volumeClaimTemplates:
-    {{- include "usher.volumeClaim" (dict "size" (include "usher.volumeSize" .) "all" .Values) | nindent 4 }}
+    {{- include "usher.volumeClaim" (dict "size" $volumeSize "all" .Values) | nindent 4 }}
+  {{- else }}
+        - name: data
+          emptyDir: {sizeLimit: 64Mi}
+  {{- end }}
+{{- if $hasStore }}
 ---
 # Gives each gateway its name in DNS. Sidecars must reach one that is starting or draining too.
 apiVersion: v1
@@ -98,7 +128,7 @@ metadata:
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: usher-gateway}
+  selector: { {{- $labels }}}
   ports:
     {{- range $name, $section := $own }}
     - {name: {{ $name }}, port: {{ include "usher.port" $section }}, targetPort: {{ include "usher.port" $section }} }
@@ -110,16 +140,17 @@ kind: Service
 metadata:
   name: gateway-ready
 spec:
-  selector: {app.kubernetes.io/name: usher-gateway}
+  selector: { {{- $labels }}}
   ports:
     - {name: admin, port: {{ $admin }}, targetPort: {{ $admin }} }
+{{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: gateway
+  name: {{ $name }}
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
-    matchLabels: {app.kubernetes.io/name: usher-gateway}
+    matchLabels: { {{- $labels }}}

@@ -1,7 +1,9 @@
 {{- /* The addresses for Agents and Devices. A Service without a listener is left out. */}}
 {{- $ports := .Values.services.ports | default dict }}
+{{- $config := include "usher.gatewayFile" . | fromYaml }}
+{{- $hasStore := include "usher.hasStore" . }}
 {{- $names := list }}
-{{- range .Values.gateway.config.listeners }}
+{{- range $config.listeners }}
 {{- $names = append $names (toString .name) }}
 {{- end }}
 {{- range $name, $_ := $ports }}
@@ -10,11 +12,17 @@
 {{- end }}
 {{- end }}
 {{- $taken := dict }}
-{{- range $name, $service := dict "usher" .Values.services.tcp "usher-udp" .Values.services.udp }}
+{{- range $protocol, $suffix := dict "tcp" "" "udp" "-udp" }}
+{{- $name := print (include "usher.name" $) $suffix }}
+{{- $service := get $.Values.services $protocol }}
+{{- $type := ($service | default dict).type | default (empty $hasStore | ternary "ClusterIP" "LoadBalancer") }}
 {{- $wanted := list }}
 {{- range $target := include "usher.ports" $ | fromJsonArray }}
 {{- $separate := and $.Values.services.separateUdp (eq .protocol "UDP") }}
-{{- if and .listener (eq $name (ternary "usher-udp" "usher" $separate)) }}
+{{- if and .listener (eq $protocol (ternary "udp" "tcp" $separate)) }}
+{{- if and (not $hasStore) (eq $type "LoadBalancer") }}
+{{- include "usher.checkAccess" (dict "config" $config "listener" .listener "path" (printf "services.%s.type" $protocol)) }}
+{{- end }}
 {{- $port := get $ports .listener | default .port | toString | atoi }}
 {{- $key := printf "%d/%s" $port .protocol }}
 {{- with get $taken $key }}
@@ -32,15 +40,15 @@ metadata:
   name: {{ $name }}
   annotations: {{ toJson $service.annotations }}
 spec:
-  type: {{ $service.type }}
+  type: {{ $type }}
   {{- with $service.loadBalancerClass }}
   loadBalancerClass: {{ quote . }}
   {{- end }}
-  {{- if ne $service.type "ClusterIP" }}
+  {{- if ne $type "ClusterIP" }}
   # Keeps the source address, which allow-lists, limits and the accounts of Devices need.
   externalTrafficPolicy: Local
   {{- end }}
-  selector: {app.kubernetes.io/name: usher-gateway}
+  selector: { {{- include "usher.gatewayLabels" $ }}}
   ports:
     {{- range include "usher.servicePorts" (dict "root" $ "name" $name "wanted" $wanted) | fromJsonArray }}
     - {{ toJson . }}

@@ -1,5 +1,11 @@
 package dev.usher.gateway.deployment;
 
+import static dev.usher.gateway.deployment.RenderedChart.CHART;
+import static dev.usher.gateway.deployment.RenderedChart.CONTAINER;
+import static dev.usher.gateway.deployment.RenderedChart.HELM;
+import static dev.usher.gateway.deployment.RenderedChart.POD;
+import static dev.usher.gateway.deployment.RenderedChart.at;
+import static dev.usher.gateway.deployment.RenderedChart.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +17,6 @@ import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.membership.config.SidecarSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,19 +35,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /// Tests what Helm makes of the chart: the manifests fit Kubernetes' schemas, and agree with the files in them.
 @Tag("full")
 class HelmChartIT {
-    private static final String HELM = "/opt/usher-tests/helm/bin/helm";
-    private static final Path CHART = Path.of("../docker/kubernetes/chart").toAbsolutePath();
-    private static final String POD = "/spec/template/spec";
-    private static final String CONTAINER = POD + "/containers/0";
     private static final String VOLUME_SIZE = "/spec/volumeClaimTemplates/0/spec/resources/requests/storage";
 
-    private List<JsonObject> rendered = List.of();
+    private RenderedChart rendered = new RenderedChart(List.of());
     private JsonObject gateways = new JsonObject();
 
     @TempDir
@@ -69,7 +68,7 @@ class HelmChartIT {
     void everyManifestFitsItsSchema() throws IOException {
         var schemas = new KubernetesSchemas();
 
-        assertThat(rendered)
+        assertThat(rendered.manifests())
                 .isNotEmpty()
                 .allSatisfy(manifest -> assertThat(schemas.mistakes(manifest)).isEmpty());
     }
@@ -92,6 +91,9 @@ class HelmChartIT {
     @ParameterizedTest
     @CsvSource({
         "'gateway: {replica: 3}', replica",
+        "'pool: {discover: collectors}', pool.discover: set (expected: only with store.enabled=false",
+        "'pool: {allow: [10.0.0.0/8]}', pool.allow: set (expected: only with store.enabled=false",
+        "'autoscaling: {enabled: true}', autoscaling.enabled: true (expected: only with store.enabled=false",
         "'gateway: {config: {gateway: {shutdown: {drain_timeout: 1h}}}}', gateway.drainSeconds"
     })
     void aValueThatWouldHaveNoEffectIsRefused(String values, String named) {
@@ -219,18 +221,13 @@ class HelmChartIT {
         "V0_2_0, 10GiB, '{gateway: {volumeSize: null}, services: {ports: null}}'",
         "V0_3_0, 256MiB, {}",
         "V0_4_0, 256MiB, {}",
-        "V0_5_0, 256MiB, {}"
+        "V0_5_0, 256MiB, {}",
+        "V0_6_0, 256MiB, {}"
     })
     void valuesOfAReleaseUpgradeWithTheSameVolumesAndServices(Release release, String spool, String newKeys)
             throws IOException {
         var values = withSecondSpool("1Gi", "{size: " + spool + "}").replace("volumeSize: 1Gi", "");
-        ExternalProgram.run(
-                root,
-                "sh",
-                "-c",
-                "git -C \"$0\" archive " + release.commit() + " | tar -x --one-top-level=released",
-                CHART.toString());
-        render(root.resolve("released"), values);
+        render(RenderedChart.unpack(release, root), values);
         var released = volumesAndServices();
 
         render(CHART, values, "--is-upgrade", "--values=" + Files.writeString(root.resolve("new.yaml"), newKeys));
@@ -238,9 +235,41 @@ class HelmChartIT {
         assertThat(volumesAndServices()).isNotEmpty().isEqualTo(released);
     }
 
+    /// `helm upgrade --reuse-values` puts the release's `values.yaml` in the place of the new one, so new keys are
+    /// absent.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{}",
+                "{directors: {enabled: false}, gateway: {replicas: 3, volumeSize: 5Gi}, storageClass: fast}",
+                "services: {separateUdp: false, ports: {agents: 443}, tcp: {type: NodePort}, udp: {type: ClusterIP}}",
+                "gateway: {config: {listeners: [{name: a, address: ':80'}], clusters: [{name: b, directors: ['c:1']}]}}"
+            })
+    void releasedValuesRenderWhatTheyRendered(String values) throws IOException {
+        var released = RenderedChart.unpack(Release.V0_6_0, root);
+        var expected = RenderedChart.of(root, released, values);
+        var reused = root.resolve("reused");
+        ExternalProgram.run(root, "cp", "-r", CHART.toString(), reused.toString());
+        Files.write(reused.resolve("values.yaml"), Files.readAllBytes(released.resolve("values.yaml")));
+
+        assertThat(RenderedChart.of(root, CHART, values)).isEqualTo(expected);
+        assertThat(RenderedChart.of(root, reused, values, "--is-upgrade")).isEqualTo(expected);
+    }
+
+    @Test
+    void aServiceMonitorAndAnotherSecretWorkWithAStoreToo() throws IOException {
+        render("{serviceMonitor: {enabled: true}, tls: {secretName: issued}}");
+
+        assertThat(at(manifest("Service", "usher-metrics"), "/spec/selector"))
+                .isEqualTo(at(gateways, "/spec/template/metadata/labels"));
+        assertThat(rendered.kindsAndNames()).contains("ServiceMonitor/usher");
+        assertThat(at(gateways, POD + "/volumes/0/projected/sources/1/secret/name"))
+                .isEqualTo("issued");
+    }
+
     /// Leaves out the ports' targets, which older charts gave by name.
     private List<Object> volumesAndServices() {
-        return rendered.stream()
+        return rendered.manifests().stream()
                 .filter(manifest -> !at(manifest, "/metadata/name").equals("gateway-ready"))
                 .flatMap(manifest -> switch (manifest.getString("kind")) {
                     case "StatefulSet" -> Stream.of(at(manifest, "/spec/volumeClaimTemplates"));
@@ -272,7 +301,9 @@ class HelmChartIT {
         render("{services: {separateUdp: false}, directors: {enabled: false}}");
 
         assertThat(protocols("usher")).containsExactly("TCP", "TCP", "UDP");
-        assertThat(rendered).extracting(each -> at(each, "/metadata/name")).doesNotContain("usher-udp", "director");
+        assertThat(rendered.manifests())
+                .extracting(each -> at(each, "/metadata/name"))
+                .doesNotContain("usher-udp", "director");
     }
 
     @ParameterizedTest
@@ -307,7 +338,7 @@ class HelmChartIT {
                 .collect(Collectors.toMap(port -> port.getString("name"), port -> port.getInteger("containerPort")));
 
         assertThat(declared).isEqualTo(configured);
-        assertThat(rendered.stream()
+        assertThat(rendered.manifests().stream()
                         .filter(manifest -> !at(manifest, "/metadata/name").equals("director"))
                         .filter(manifest -> !at(manifest, "/metadata/name").equals("gateway-ready"))
                         .filter(manifest -> manifest.getString("kind").equals("Service"))
@@ -370,39 +401,19 @@ class HelmChartIT {
     }
 
     private JsonObject manifest(String kind, String name) {
-        return rendered.stream()
-                .filter(each -> at(each, "/kind").equals(kind)
-                        && at(each, "/metadata/name").equals(name))
-                .findFirst()
-                .orElseThrow();
+        return rendered.manifest(kind, name);
     }
 
     private static Duration gracePeriod(JsonObject statefulSet) {
         return Duration.ofSeconds((Integer) at(statefulSet, POD + "/terminationGracePeriodSeconds"));
     }
 
-    private static Object at(JsonObject manifest, String pointer) {
-        return Objects.requireNonNull(JsonPointer.from(pointer).queryJson(manifest), pointer);
-    }
-
-    private static Stream<JsonObject> objects(JsonObject manifest, String pointer) {
-        return ((JsonArray) at(manifest, pointer)).stream().map(JsonObject.class::cast);
-    }
-
     private void render(String values) throws IOException {
         render(CHART, values);
     }
 
-    @SuppressWarnings("unchecked")
     private void render(Path chart, String values, String... options) throws IOException {
-        var file = Files.writeString(root.resolve("values.yaml"), values);
-        var command = Stream.concat(
-                Stream.of(HELM, "template", "--set=image=usher", "--values=" + file, chart.toString()),
-                Stream.of(options));
-        rendered = new ArrayList<>();
-        new Load(LoadSettings.builder().build())
-                .loadAllFromString(ExternalProgram.run(root, command.toArray(String[]::new)))
-                .forEach(document -> rendered.add(new JsonObject((Map<String, Object>) document)));
+        rendered = RenderedChart.of(root, chart, values, options);
         gateways = manifest("StatefulSet", "gateway");
     }
 }

@@ -1,0 +1,70 @@
+{{/* Refuses values that would have no effect, or that do not work with or without a store. */}}
+{{- define "usher.checkValues" -}}
+{{- $pool := .Values.pool | default dict }}
+{{- $poolKeys := list }}
+{{- range list "discover" "allow" "tokens" "config" }}
+  {{- if get $pool . }}{{ $poolKeys = append $poolKeys . }}{{ end }}
+{{- end }}
+
+{{- if include "usher.hasStore" . }}
+  {{- with first $poolKeys }}
+    {{- fail (printf "pool.%s: set (expected: only with store.enabled=false; with a store, run `usher create pool`)" .) }}
+  {{- end }}
+  {{- if (.Values.autoscaling).enabled }}
+    {{- fail "autoscaling.enabled: true (expected: only with store.enabled=false, as the certificate of gateways with a store must name each pod)" }}
+  {{- end }}
+{{- else }}
+  {{- if .Values.directors.enabled }}
+    {{- fail "directors.enabled: true (expected: false with store.enabled=false, as the Directors' sidecars need a store)" }}
+  {{- end }}
+  {{- range list "store" "control" }}
+    {{- if hasKey $.Values.gateway.config . }}
+      {{- fail (printf "gateway.config.%s: set (expected: only with store.enabled=true)" .) }}
+    {{- end }}
+  {{- end }}
+  {{- if and (not (include "usher.pool" .)) (or $poolKeys (not .Values.gateway.config.clusters)) }}
+    {{- fail "pool.discover: missing (expected: the DNS name of your collectors' headless Service, as in --set pool.discover=collectors.monitoring.svc)" }}
+  {{- end }}
+  {{- $listeners := include "usher.listeners" . | fromJsonArray }}
+  {{- if not $listeners }}
+    {{- fail "gateway.config.listeners: none (expected: your own listeners, or otlp_grpc or otlp_http in pool.services)" }}
+  {{- end }}
+  {{- $secret := include "usher.tlsSecret" . }}
+  {{- $certificates := list }}
+  {{- range $listeners }}{{ $certificates = concat $certificates ((.tls).certificates | default list) }}{{ end }}
+  {{- if and $certificates (not $secret) }}
+    {{- fail "tls.secretName: missing (expected: the Secret with the certificate that gateway.config.listeners names)" }}
+  {{- end }}
+  {{- if and $secret (not $certificates) (not (.Values.gateway.config.admin).tls) }}
+    {{- fail (printf "tls.secretName: %s, which no listener uses (expected: tls: {certificates: [{cert_file: tls.crt, key_file: tls.key}]} in gateway.config.listeners)" $secret) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the value of a setting, and returns a text if the gateway reads it as true. */}}
+{{- define "usher.isTrue" -}}
+{{- if has (toString . | trim | lower) (list "true" "yes" "on") }}true{{ end }}
+{{- end }}
+
+{{/*
+Refuses a listener of a LoadBalancer through which anybody could reach a cluster. The chart can tell that only without a store,
+where all clusters are in the file. Takes the configuration (config), the listener's name (listener) and the value's path (path).
+*/}}
+{{- define "usher.checkAccess" -}}
+{{- range $listener := .config.listeners }}
+  {{- $token := toString .token | trim | lower }}
+  {{- $authenticates := or (has $token (list "required" "first_line")) (.tls).client_ca_file }}
+  {{- if and (eq (toString .name) $.listener) (not $authenticates) }}
+    {{- range $route := .routes | default (list (dict "target" .target)) }}
+      {{- range $.config.clusters }}
+        {{- $needsToken := and (include "usher.isTrue" ((.access).tokens).enabled) (ne $token "not_required") }}
+        {{- $hasAllowList := or (include "usher.isTrue" ((.access).restriction).enabled) ($route.match).source }}
+        {{- if and (eq (toString .name) (toString ($route.target).cluster)) (not (or $needsToken $hasAllowList)) }}
+          {{- $remedy := eq $token "not_required" | ternary "an allow-list in pool.allow" "tokens in pool.tokens, an allow-list in pool.allow" }}
+          {{- fail (printf "%s: LoadBalancer, and the listener %s admits everybody to the cluster %v (expected: %s, or the type ClusterIP)" $.path $.listener .name $remedy) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
