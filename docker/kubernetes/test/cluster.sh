@@ -3,6 +3,7 @@
 work=$PWD
 node_address=10.99.0.1
 client_address=10.99.0.2
+load_balancer_address=192.0.2.10
 export KUBECONFIG=$work/kubeconfig KUBECACHEDIR=$work/cache HOME=$work
 unset http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 
@@ -27,6 +28,8 @@ await() {
 create_network() {
   mount -t tmpfs none /run
   hostname node
+  # Pods on one bridge reach each other through Services only if their packets pass the node's rules.
+  echo 1 >/proc/sys/net/bridge/bridge-nf-call-iptables
   ip netns add client
   ip link add eth0 type veth peer name eth0 netns client
   ip address add "$node_address/24" dev eth0
@@ -103,17 +106,25 @@ EOF
   "${podman[@]}" save -m localhost/usher:test localhost/pause:test | ctr -n k8s.io images import - >/dev/null
 }
 
-# In place of CoreDNS: the names of the pods of headless Services, with the same time to live.
+# Runs CoreDNS on the node, with the time to live and the cache that kubeadm gives it.
 start_dns() {
-  touch hosts
-  start dnsmasq --keep-in-foreground --user=root --conf-file=/dev/null --no-resolv --no-hosts --local=/#/ \
-    --local-ttl=30 --addn-hosts="$work/hosts"
-  local dnsmasq=$!
-  while sleep 1; do
-    kubectl get pods --no-headers -o custom-columns=:status.podIP,:spec.hostname,:spec.subdomain |
-      awk '$1 != "<none>" { print $1, $2 "." $3 ".usher.svc.cluster.local" }' >hosts.new || continue
-    cmp -s hosts hosts.new || { mv hosts.new hosts && kill -HUP "$dnsmasq"; }
-  done 2>/dev/null &
+  cat >Corefile <<EOF
+. {
+  bind $node_address
+  errors
+  kubernetes cluster.local {
+    kubeconfig $KUBECONFIG test
+    ttl 30
+  }
+  cache 30
+}
+EOF
+  start coredns -conf Corefile
+}
+
+# Takes the place of a cloud's load balancer for the Service usher: kube-proxy handles the address that this reports.
+assign_load_balancer_address() {
+  kubectl patch service usher --subresource status -p '{"status": {"loadBalancer": {"ingress": [{"ip": "'$load_balancer_address'"}]}}}'
 }
 
 create_volumes() {
@@ -121,6 +132,7 @@ create_volumes() {
   for n in 1 2 3 4 5; do
     mkdir "volume-$n"
     kubectl create -f - >/dev/null <<EOF
+---
 {apiVersion: v1, kind: PersistentVolume, metadata: {name: volume-$n}, spec: {capacity: {storage: 1Gi},
   accessModes: [ReadWriteOnce], local: {path: $work/volume-$n},
   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}}}

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
-# The part of `check` that needs a node: runs the blocks of docs/install/kubernetes.md, then
-# replaces every pod while a client sends.
+# The part of `check` that runs the chart with a store on the node. It runs the commands of docs/install/kubernetes.md,
+# and then replaces every pod while a client sends.
 
 # PostgreSQL, on the node.
 chmod 755 "$work"
@@ -10,21 +10,16 @@ echo "host all all 0.0.0.0/0 trust" | tee -a /etc/postgresql/*/test/pg_hba.conf 
 psql -q -U postgres -c 'select pg_reload_conf()' -c 'create database usher' >/dev/null
 
 # The sample Director takes the Collector's place, and answers everything at the port of its health check.
-IMAGE=localhost/usher:test
 echo "directors: {image: '$IMAGE', args: [director, sample, '0.0.0.0:13133']}" >sample.yaml
 
-# shellcheck disable=SC2034
-STORE_URL=postgresql://postgres@$node_address:5432/usher PUBLIC_NAME=usher.example.com SOURCES=$client_address
-awk '/^```/ { inside = $0 == "```sh"; next } inside' "$here/../../../docs/install/kubernetes.md" |
-  sed 's/=431[78]/=13133/g; s|docker/kubernetes/chart|manifests/chart -f sample.yaml|; s|-f docker/kubernetes|-f manifests|' >readme.sh
-# shellcheck source=/dev/null
-source readme.sh
+# shellcheck disable=SC2034 # The manual's commands use it.
+STORE_URL=postgresql://postgres@$node_address:5432/usher
+run_manual "Install with a database" 's/=431[78]/=13133/g; s|manifests/chart|& -f sample.yaml|'
 kill $! # its port-forward, which would outlast the pod
 
-# In place of a cloud's load balancer: kube-proxy handles its address.
-kubectl patch service usher --subresource status -p '{"status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.10"}]}}}'
+assign_load_balancer_address
 send() {
-  ip netns exec client curl -sS --max-time 10 --cacert ca.crt --resolve "$PUBLIC_NAME:8443:192.0.2.10" -o /dev/null \
+  ip netns exec client curl -sS --max-time 10 --cacert ca.crt --resolve "$PUBLIC_NAME:8443:$load_balancer_address" -o /dev/null \
     -w '%{http_code}\n' -H "Authorization: Bearer $USHER_TOKEN" -d hello "$@" "https://$PUBLIC_NAME:8443/v1/logs"
 }
 await 60 send --fail
@@ -62,4 +57,4 @@ kubectl get pods
 ! kubectl get pods -o jsonpath='{..restartCount}' | grep -q '[1-9]' || fail "a container has restarted"
 kubectl port-forward gateway-0 8480 >/dev/null &
 await 90 usher wait cluster main --for healthy
-echo "no request failed, and the cluster is healthy"
+pass "no request failed, and the cluster is healthy"
