@@ -83,7 +83,8 @@ class ReadOnlyRootIT {
     void theOneLineStartServesAndCommandsFindItInAContainersSharedMemory() {
         try (var gateway = start("rw", oneLineStart())) {
             awaitDelivery(gateway);
-            Eventually.holds("the gateway has started", LIMIT, () -> gateway.output().contains(" started;"));
+            Eventually.holds(
+                    "the gateway has started", LIMIT, () -> gateway.output().contains(" started;"));
 
             var command = List.of("nsenter", "--mount", "--target=" + gateway.pid(), launcher(), "get", "clusters");
             try (var get = ChildJvm.ofCommand(folder.resolve("get.log"), command, Map.of())) {

@@ -327,7 +327,7 @@ final class CreateCommand extends BaseCommand.Group {
                 names = "--director",
                 paramLabel = "DIRECTOR",
                 description = "In place of --cluster: the standalone Director to which the Device sends directly."
- + " This is only a record, as gateways route nothing to a standalone Director.")
+                        + " This is only a record, as gateways route nothing to a standalone Director.")
         private @Nullable String director;
 
         @Override
