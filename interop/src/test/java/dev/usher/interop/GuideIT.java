@@ -179,10 +179,10 @@ class GuideIT {
         }
     }
 
-    /// A shell in an empty home folder, with `usher` on its path.
+    /// Starts a shell in an empty home folder, with the packaged `usher` on its path and without `JAVA_HOME`.
     private GuideShell newShell() throws IOException {
-        var shell = new GuideShell(folder, ChildJvm.projectFile("."));
-        shell.run("export PATH=\"$PATH:$PWD/gateway/bin\"; cd");
+        var shell = new GuideShell(folder, PackagedTree.launcher().getParent());
+        shell.run("export PATH=\"$PWD:$PATH\"; unset JAVA_HOME; cd");
         return shell;
     }
 
