@@ -7,6 +7,7 @@ import dev.usher.gateway.app.cli.CommandEnvironment;
 import dev.usher.gateway.app.cli.Terminal;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -60,16 +61,27 @@ public final class CommandSurface {
         var repetition = argument.isMultiValue() ? "list of " : "";
         var separator = argument.splitRegex().isEmpty() ? "" : " split at " + argument.splitRegex();
         var form = argument.typeInfo().isMap() ? "name=" : "";
-        list.put(subject, "type", repetition + form + typeName(type) + separator);
-        if (type.isEnum()) {
-            list.addMembers(
-                    subject,
-                    "values",
-                    Stream.of(type.getEnumConstants()).map(CommandSurface::text).toList());
+        var choices = choices(argument, type);
+        list.put(subject, "type", repetition + form + (choices.isEmpty() ? typeName(type) : "choice") + separator);
+        if (!choices.isEmpty()) {
+            list.addMembers(subject, "values", choices);
         }
         if (!argument.required()) {
-            list.put(subject, "default", defaultOf(argument));
+            var value = defaultOf(argument);
+            list.put(subject, "default", type.isEnum() || choices.isEmpty() ? value : value.toLowerCase(Locale.ROOT));
         }
+    }
+
+    /// Returns the words that the argument accepts, in lower case, or an empty list if it has no fixed set of words.
+    private static List<String> choices(ArgSpec argument, Class<?> type) {
+        if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants()).map(CommandSurface::text).toList();
+        }
+        var words = new ArrayList<String>();
+        if (argument.completionCandidates() != null) {
+            argument.completionCandidates().forEach(word -> words.add(word.toLowerCase(Locale.ROOT)));
+        }
+        return words;
     }
 
     private static String typeName(Class<?> type) {
@@ -86,7 +98,7 @@ public final class CommandSurface {
         if (type.getSimpleName().equals("TypedTime")) {
             return "duration or time";
         }
-        return type.isEnum() ? "choice" : "text";
+        return "text";
     }
 
     private static String defaultOf(ArgSpec argument) {
