@@ -61,7 +61,7 @@ record DrainProgress(JsonObject response) {
         }
         var names = String.join(", ", unreportedGateways());
         var reason = isStoreUnavailable()
-                ? "the store does not answer"
+                ? "the store does not answer, or takes no writes"
                 : response.containsKey(TOTAL)
                         ? "an older release, dead, or cut from the store"
                         : "this gateway is of an older release";

@@ -76,7 +76,7 @@ public final class DirectorTotals {
         return part.offer(RecordEncoder.encode(reporter.report()).encode());
     }
 
-    /// Reads the others' reports, unless the store is away or slow. Blocks.
+    /// Reads the others' reports, unless the store is away, is slow, or takes no writes. Blocks.
     public void refresh() {
         read().thenApply(_ -> true)
                 .exceptionally(_ -> false)
@@ -85,7 +85,7 @@ public final class DirectorTotals {
     }
 
     synchronized CompletableFuture<?> read() {
-        if (store == null || !store.availability().reachable()) {
+        if (store == null || !store.availability().writable()) {
             return CompletableFuture.completedFuture(false);
         }
         if (reading.isDone()) {
@@ -150,7 +150,7 @@ public final class DirectorTotals {
         }
         // A store that is merely slow must not end the wait.
         boolean readAwaited =
-                expired && store != null && store.availability().reachable() && holds.isBeforeDeadline(name);
+                expired && store != null && store.availability().writable() && holds.isBeforeDeadline(name);
         long sum = gateways.stream().mapToLong(AtGateway::inFlight).sum();
         return new DirectorTotal(
                 Math.max(sum, readAwaited ? 1 : 0), List.copyOf(unreported), store != null, expired, gateways);

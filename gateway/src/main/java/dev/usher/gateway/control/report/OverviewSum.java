@@ -115,7 +115,7 @@ public record OverviewSum(
             all.addAll(withKeys(
                     estate.coverage().gateways(),
                     stale(
-                            "the store does not answer",
+                            "the store does not answer, or takes no writes",
                             "other gateways are not shown",
                             "Ask each gateway itself; API tokens need no store.")));
         }

@@ -158,22 +158,54 @@ public final class SqlStore implements Store {
     }
 
     private <T> CompletableFuture<T> write(BiFunction<SqlStatementRunner, ChangeCounterUpdater, T> work) {
-        return writers.submit(pooled -> withRetries(pooled, () -> {
-            var outcome = pooled.transaction(connection -> run(connection, work));
+        try {
+            throwIfWritesStall();
+        } catch (StoreUnavailableException stalled) {
+            return CompletableFuture.failedFuture(stalled);
+        }
+        return writers.submit(pooled -> {
+            throwIfWritesStall();
+            return write(pooled, work);
+        });
+    }
+
+    private void throwIfWritesStall() {
+        var stall = writeOutage.stall();
+        if (!stall.isEmpty()) {
+            throw new StoreUnavailableException(Reason.STORE_UNREACHABLE, database.name() + ": " + stall);
+        }
+    }
+
+    private <T> T write(
+            ReconnectingDatabaseConnection pooled, BiFunction<SqlStatementRunner, ChangeCounterUpdater, T> work) {
+        try {
+            var outcome = withRetries(pooled, () -> pooled.transaction(connection -> run(connection, work)));
+            writeOutage.onCommitted();
             if (outcome.changed) {
                 writeOutage.onWritten();
                 notifier.onOwnChange(outcome.changeCounters);
             }
             return outcome.value;
-        }));
+        } catch (StoreUnavailableException failure) {
+            // A database that does not answer the poll either is in an outage already.
+            if (failure.getCause() instanceof SQLException problem && isTimeout(problem) && availability.reachable()) {
+                writeOutage.onTimedOut(problem);
+            }
+            throw failure;
+        }
+    }
+
+    private boolean isTimeout(SQLException problem) {
+        return database.classify(problem) == SqlDatabase.ErrorKind.BUSY
+                || problem.getCause() instanceof SocketTimeoutException;
     }
 
     /// Makes the database write, and changes nothing.
     private CompletableFuture<?> writeOnTrial() {
-        return write((sql, _) -> {
+        return writers.submit(pooled -> write(pooled, (sql, _) -> {
             sql.update("update counter set value = value + 1 where kind = 'closures'");
             return sql.update("update counter set value = value - 1 where kind = 'closures'");
-        });
+        }));
     }
 
     private record Outcome<T>(T value, boolean changed, StoreChangeCounters changeCounters) {}

@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Knows whether a database that answers takes no writes, being read-only or full. *Thread-safe:* one monitor.
+/// Knows whether a database that answers takes no writes, because it is read-only, is full, or lets writes wait until
+/// they time out. PostgreSQL does the last while its synchronous standby is away. *Thread-safe:* one monitor.
 final class WriteOutage {
 
     private static final System.Logger LOG = System.getLogger(WriteOutage.class.getName());
@@ -17,12 +18,17 @@ final class WriteOutage {
     /// The trial shows nothing of the rights on other tables.
     private static final long PAUSE_AFTER_DENIAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /// So many writes must time out in a row for an outage. A single one may have waited for one long change.
+    private static final int TIMEOUTS_IN_A_ROW = 2;
+
     private final SqlDatabase database;
     private final Ticker ticker;
     private String refusal = "";
     private long trialNanos;
     private CompletableFuture<?> trial = CompletableFuture.completedFuture(true);
     private String diskProblem = "";
+    private int timeouts;
+    private volatile String stall = "";
     private volatile boolean active;
     private volatile long changedNanos;
 
@@ -43,13 +49,37 @@ final class WriteOutage {
 
     synchronized void onRefused(SQLException problem) {
         refusal = DatabaseErrorText.of(problem);
+        stall = "";
         boolean denied = PostgresqlRights.DENIED.equals(problem.getSQLState());
         trialNanos = ticker.nanos() + (denied ? PAUSE_AFTER_DENIAL_NANOS : PAUSE_NANOS);
         update();
     }
 
+    synchronized void onTimedOut(SQLException problem) {
+        timeouts = Math.min(timeouts + 1, TIMEOUTS_IN_A_ROW);
+        if (timeouts == TIMEOUTS_IN_A_ROW) {
+            refusal = "writes keep timing out, as they do while a synchronous standby is away or another program"
+                    + " holds a lock (" + DatabaseErrorText.of(problem) + ")";
+            stall = refusal;
+            trialNanos = ticker.nanos();
+            update();
+        }
+    }
+
+    /// Returns why writes keep timing out, or an empty text if they do not. Until the write on trial succeeds, other
+    /// writes must then fail at once, because a drain would otherwise wait behind all of them.
+    String stall() {
+        return stall;
+    }
+
+    /// Records that a transaction for writing has ended in time, although it may have written nothing.
+    synchronized void onCommitted() {
+        timeouts = 0;
+    }
+
     synchronized void onWritten() {
         refusal = "";
+        stall = "";
         update();
     }
 

@@ -26,4 +26,24 @@ class WriteOutageTest {
         outage.onPolled(() -> CompletableFuture.completedFuture(1));
         assertThat(outage.isActive()).isFalse();
     }
+
+    @Test
+    void onlyTimeoutsInARowAreAnOutage(@TempDir Path folder) {
+        var outage = new WriteOutage(new SqliteDatabase(folder.resolve("usher.db")), time);
+        var timeout = new SQLException("canceling statement due to lock timeout");
+
+        outage.onTimedOut(timeout);
+        outage.onCommitted();
+        outage.onTimedOut(timeout);
+        assertThat(outage.isActive()).isFalse();
+        assertThat(outage.stall()).isEmpty();
+
+        outage.onTimedOut(timeout);
+        assertThat(outage.isActive()).isTrue();
+        assertThat(outage.stall()).contains("writes keep timing out", "lock timeout");
+
+        outage.onPolled(() -> CompletableFuture.completedFuture(1));
+        assertThat(outage.isActive()).isFalse();
+        assertThat(outage.stall()).isEmpty();
+    }
 }

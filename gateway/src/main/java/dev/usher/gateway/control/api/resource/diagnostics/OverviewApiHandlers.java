@@ -94,7 +94,8 @@ public record OverviewApiHandlers(Vertx vertx, @Nullable StoreApiDependencies st
     private EstateOverviews orAlone(Supplier<CompletableFuture<EstateOverviews>> read) {
         var store = local.sharedStore();
         try {
-            return store == null || store.availability().reachable()
+            // While the store takes no writes, the other gateways cannot report, and would seem to have died.
+            return store == null || store.availability().writable()
                     ? InventoryReader.awaitStore(read.get())
                     : EstateOverviews.alone(local, true);
         } catch (StoreUnavailableException _) {
