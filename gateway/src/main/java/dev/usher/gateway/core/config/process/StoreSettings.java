@@ -116,11 +116,24 @@ public record StoreSettings(
         if (location instanceof DatabaseLocation.Sqlite && password != null) {
             values.warning("password", "has no effect, as a SQLite file has none");
         }
+        if (location instanceof DatabaseLocation.Postgresql server && ignoresRootCertificate(server)) {
+            values.warning(
+                    "url",
+                    "sslrootcert is ignored, so the server's certificate is not checked"
+                            + " (expected: sslmode=verify-full, or sslmode=verify-ca to check only its issuer)");
+        }
         if (location instanceof DatabaseLocation.Postgresql && !values.has("secret_key")) {
             values.mistake(
                     "secret_key", "missing (expected: " + StoreKeyFormat.EXPECTED + ", the same for all gateways)");
         }
         return location;
+    }
+
+    /// Returns whether the URL names a CA's file that its `sslmode` does not use. `psql` checks the server against
+    /// that file in every mode with TLS, so an operator may expect the same of the gateway.
+    private static boolean ignoresRootCertificate(DatabaseLocation.Postgresql server) {
+        return !server.parameters().getOrDefault("sslrootcert", "").isEmpty()
+                && !server.parameters().getOrDefault("sslmode", "").startsWith("verify-");
     }
 
     private static void checkKey(SecretText key, Values values) {

@@ -109,11 +109,32 @@ class StoreSettingsTest {
 
     @Test
     void aMissingTlsFileGivesAWarning() {
-        var text = "{url: 'postgresql://ada@db/estate?sslrootcert=rot.crt', secret_key: " + KEY + "}";
+        var text = "{url: 'postgresql://ada@db/estate?ssl=true&sslrootcert=rot.crt', secret_key: " + KEY + "}";
 
         var loaded = ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read);
 
         assertThat(loaded.warnings()).singleElement().asString().contains("readable sslrootcert");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "&sslmode=require, 1",
+        "&sslmode=prefer, 1",
+        "&sslmode=disable, 1",
+        "&ssl=require, 1",
+        "'', 1",
+        "&sslmode=verify-ca, 0",
+        "&ssl=true, 0"
+    })
+    void aRootCertificateThatTheModeIgnoresGivesAWarning(String mode, int warnings) throws IOException {
+        Files.createFile(folder.resolve("root.crt"));
+        var text = "{url: 'postgresql://ada@db/estate?sslrootcert=root.crt" + mode + "', secret_key: " + KEY + "}";
+
+        var loaded = ConfigReader.parseYaml("gateway.yaml", text, folder, _ -> null, StoreSettings.KEYS::read);
+
+        assertThat(loaded.warnings())
+                .hasSize(warnings)
+                .allSatisfy(warning -> assertThat(warning).asString().contains("sslrootcert is ignored", "verify-ca"));
     }
 
     private StoreSettings read(String text) {
