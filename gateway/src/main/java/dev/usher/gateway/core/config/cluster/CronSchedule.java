@@ -73,6 +73,7 @@ public final class CronSchedule {
         if (sixFields.size() == 5) {
             sixFields.addFirst("0");
         }
+        sixFields.addLast(withSundayAsZero(sixFields.removeLast()));
         var schedule = new CronSchedule(text, sixFields);
         if (schedule.nextAfter(START, ZoneOffset.UTC).isEmpty()) {
             throw new IllegalArgumentException(text + ": is never due (expected: days that exist)");
@@ -83,6 +84,12 @@ public final class CronSchedule {
                     text + ": due twice within " + gap + " s (expected: at least " + GAP_MIN + " s between)");
         }
         return schedule;
+    }
+
+    /// Replaces `SUN` by 0, except where it ends a range that begins on another day. The library reads `SUN` as 7, and
+    /// would refuse `SUN-THU`.
+    private static String withSundayAsZero(String days) {
+        return days.replaceAll("(?i)(?<!-)SUN(-SUN)?", "0");
     }
 
     /// When it is due next in `zone`, strictly after `moment`; empty when no such day exists.

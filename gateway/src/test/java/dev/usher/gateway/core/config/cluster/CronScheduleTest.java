@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -28,6 +30,33 @@ class CronScheduleTest {
     void parsesFiveOrSixFieldsInUtc(String text, Instant next) {
         assertThat(CronSchedule.parse(text).nextAfter(Instant.parse("2026-11-23T00:00:00Z"), ZoneId.of("UTC")))
                 .contains(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SUN-THU, 0-4",
+        "sun-thu, 0-4",
+        "Sun-Sat/2, '0,2,4,6'",
+        "'SUN-TUE,FRI', '0,1,2,5'",
+        "'FRI,SUN-2', '0,1,2,5'",
+        "SUN-SUN, 0",
+        "FRI-SUN, '5,6,0'",
+        "5-7, '5,6,0'",
+        "MON-SUN, *",
+        "0-7, *",
+        "'SAT,SUN', '6,0'",
+    })
+    void namesOfDaysMeanTheSameAsTheirNumbers(String days, String numbers) {
+        assertThat(firings("0 2 * * " + days)).isEqualTo(firings("0 2 * * " + numbers));
+    }
+
+    private static List<Instant> firings(String text) {
+        var schedule = CronSchedule.parse(text);
+        return Stream.iterate(
+                        Instant.parse("2026-11-23T00:00:00Z"),
+                        last -> schedule.nextAfter(last, ZoneId.of("UTC")).orElseThrow())
+                .limit(15)
+                .toList();
     }
 
     @ParameterizedTest
