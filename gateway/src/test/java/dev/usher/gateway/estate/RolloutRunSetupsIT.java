@@ -28,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `usher rollout run` after the one-line start, with DNS, with two gateways and with sidecars.
 class RolloutRunSetupsIT {
+    /// Fails if the program's output is a pipe of its own, which would end a collector that the program has started.
+    private static final String SHARES_STANDARD_ERROR = "[ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]";
+
     private final Path folder;
     private final LocalPorts ports = new LocalPorts();
     private final int listener = ports.findFree();
@@ -59,8 +62,16 @@ class RolloutRunSetupsIT {
                     Stream.of(("rollout run collectors --soak 0s -o json --url " + api.url() + " -- sh -c")
                             .split(" ", -1)),
                     Stream.of(
-                            "printf '<%s>' $USHER_DIRECTOR $USHER_DIRECTOR_ADDRESS \"$@\"",
-                            "sh", "ops@{address}", file, "--", "--help", "-o", "", "a b;$HOME", "{other}"));
+                            "printf '<%s>' $USHER_DIRECTOR $USHER_DIRECTOR_ADDRESS \"$@\"; " + SHARES_STANDARD_ERROR,
+                            "sh",
+                            "ops@{address}",
+                            file,
+                            "--",
+                            "--help",
+                            "-o",
+                            "",
+                            "a b;$HOME",
+                            "{other}"));
 
             try (var command = JavaProcess.startWithPrefix(
                     List.of("sh", "-c", "exec \"$@\" >\"$0\"", json.toString()),

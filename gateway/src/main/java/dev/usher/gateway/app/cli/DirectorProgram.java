@@ -3,22 +3,26 @@ package dev.usher.gateway.app.cli;
 import dev.usher.foundation.address.HostSyntax;
 import dev.usher.foundation.address.NameSyntax;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The operator's program of `usher rollout run`. It shares the terminal, so `ssh` and `sudo` can ask questions.
 ///
-/// @param output gets the program's standard output where that of the command is JSON or YAML; else null
-record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
+/// @param toStandardError whether the program's standard output goes to the command's standard error, because the
+/// command prints JSON or YAML
+record DirectorProgram(List<String> words, boolean toStandardError) {
+
+    /// Runs the words that follow with standard error as their standard output. Java could do that only through a pipe,
+    /// whose end would stop a collector that the program has started.
+    private static final List<String> REDIRECTING_SHELL = List.of("bash", "-c", "exec -- \"$@\" >&2", "bash");
 
     /// Neither an option nor anything that a shell interprets, as `ssh` hands its arguments to one.
     private static final Pattern PLAIN_ADDRESS = Pattern.compile("[\\w:][\\w.:%-]*");
@@ -53,6 +57,13 @@ record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
                 .collect(Collectors.joining(" "));
     }
 
+    /// Returns the words with the name and address of one Director in them.
+    List<String> wordsFor(String name, String address) {
+        return words.stream()
+                .map(word -> word.replace("{name}", name).replace("{address}", address))
+                .toList();
+    }
+
     /// The process for one Director. Its name and address may come from DNS, so they are checked here again.
     ProcessBuilder prepare(String name, String address) throws IOException {
         if (!NameSyntax.isValid(name)) {
@@ -61,19 +72,17 @@ record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
         if (!PLAIN_ADDRESS.matcher(address).matches()) {
             throw new IOException("address: " + address + " (expected: " + HostSyntax.EXPECTED + ")");
         }
-        var builder = new ProcessBuilder(words.stream()
-                        .map(word -> word.replace("{name}", name).replace("{address}", address))
-                        .toList())
-                .inheritIO();
+        var command = new ArrayList<>(toStandardError ? REDIRECTING_SHELL : List.of());
+        command.addAll(wordsFor(name, address));
+        var builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("USHER_DIRECTOR", name);
         builder.environment().put("USHER_DIRECTOR_ADDRESS", address);
-        return output == null ? builder : builder.redirectOutput(ProcessBuilder.Redirect.PIPE);
+        return builder;
     }
 
     /// Waits for exit code 0, without a time limit. Ends the process if the sleeper is interrupted.
     void await(Process process, CommandEnvironment.Sleeper sleeper, Consumer<String> progress)
             throws IOException, InterruptedException {
-        var copier = Thread.ofPlatform().daemon().start(() -> copyOutput(process));
         try {
             boolean ended;
             do {
@@ -86,25 +95,10 @@ record DirectorProgram(List<String> words, @Nullable PrintWriter output) {
             }
             throw interrupted;
         }
-        var _ = copier.join(END_WAIT);
         if (process.exitValue() != 0) {
             // Ctrl-C can end the program before this process has noticed it.
             sleeper.sleep(SIGNAL_CHECK_INTERVAL);
             throw new IOException(words.getFirst() + " ended with exit code " + process.exitValue() + " (expected: 0)");
-        }
-    }
-
-    private void copyOutput(Process process) {
-        if (output != null) {
-            try (var in = process.inputReader()) {
-                var buffer = new char[1024];
-                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                    output.write(buffer, 0, count);
-                    output.flush();
-                }
-            } catch (IOException _) {
-                // The process was ended.
-            }
         }
     }
 

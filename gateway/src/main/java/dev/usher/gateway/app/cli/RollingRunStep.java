@@ -104,7 +104,7 @@ final class RollingRunStep {
         var drain = beginDrain(director);
         awaitDrained(drain);
         noteCutOffGateways();
-        show("running " + DirectorProgram.quote(command.command()));
+        show("running " + DirectorProgram.quote(program.wordsFor(name, director.getString("address"))));
         var process = command.start();
         programStarted = true;
         program.await(process, poller.sleeper(), progress);

@@ -99,7 +99,7 @@ final class RolloutRunCommand extends ClusterCommand {
         if (!typed.subList(typed.indexOf("--") + 1, typed.size()).equals(words)) {
             throw wrongUsage("PROGRAM: " + words.getFirst() + " (expected: CLUSTER, then --, then the program)");
         }
-        return checked(() -> new DirectorProgram(words, format == Format.TABLE ? null : err()));
+        return checked(() -> new DirectorProgram(words, format != Format.TABLE));
     }
 
     private void show(String line) {

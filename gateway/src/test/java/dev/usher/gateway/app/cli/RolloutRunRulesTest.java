@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RolloutRunRulesTest {
-    private final DirectorProgram program = new DirectorProgram(List.of("sh", "{address}", "{name}.log"), null);
+    private final DirectorProgram program = new DirectorProgram(List.of("sh", "{address}", "{name}.log"), false);
 
     @ParameterizedTest
     @ValueSource(strings = {"-oOption=x", "-v", "a;b", "a b", "$(a)", "`a`", "a\nb", "@a", "../a", "{name}", ""})
