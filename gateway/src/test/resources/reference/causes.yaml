@@ -74,7 +74,7 @@ meanings:
   connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
   director_drained: The gateway has ended the exchange because its Director was drained, was removed, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.
-  director_reset: The Director closed the connection before its response was complete, sent an invalid response, or became unreachable, so that the gateway cut the exchange.
+  director_reset: The Director closed the connection before its response was complete, sent an invalid response or one whose head has more than 64 KiB, or became unreachable, so that the gateway cut the exchange. The `detail` in the access log says which.
   director_timeout: The Director did not begin its response within `timeouts.response`, or stopped reading the request. With syslog, it had not taken the last messages of a closed connection after `messages.queue_timeout`.
   director_tls_failed: The TLS handshake between the gateway and the Director failed, for example because the gateway does not trust the Director's certificate.
   director_without_http2: The request needs HTTP/2, as every gRPC call does, and the Director's service does not speak it. This does not count as a failure of the Director.
@@ -82,7 +82,7 @@ meanings:
   export_too_large: Such an export exceeds the service's `traces.export_size`, before or after decompression, a built-in limit of its structure, or all of the gateway's memory for exports.
   export_unsupported: Such an export has a content type or a compression that the gateway cannot read, and a Director has refused it too.
   header_timeout: The client did not send the complete head of its request within `timeouts.header`. The same time holds for a PROXY header that has begun, and for the token on a TCP listener.
-  header_too_large: The head of the request is larger than `limits.header_size` of the listener, or larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
+  header_too_large: The head of the request is larger than `limits.header_size` of the listener, has more than 128 header fields, or is larger than the Director accepts by HTTP/2. On a TCP listener, the PROXY header or the lines with the token are too long.
   idle_timeout: No data passed for as long as `timeouts.idle` allows. A new HTTP connection that has not yet sent an authorised request gets only `timeouts.header`.
   internal_error: The gateway met a bug of its own while it handled the exchange. The HTTP status is 503 and not 500, so that telemetry exporters send their data again.
   jwt_algorithm: The algorithm of the JWT is not asymmetric, or does not fit its key.

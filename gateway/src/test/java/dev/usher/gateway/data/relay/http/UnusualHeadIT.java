@@ -1,5 +1,7 @@
 package dev.usher.gateway.data.relay.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.testkit.RawClient;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Requests without a host, field names with underscores, and `Via`.
+/// Requests without a host, field names with underscores, queries with raw UTF-8, and `Via`.
 @Timeout(60)
 class UnusualHeadIT {
     private static final String GRPC = "content-type: application/grpc";
@@ -126,6 +128,24 @@ class UnusualHeadIT {
         var received = forward(StubDirector.answering("one"), "HTTP/" + version + "\r\nHost: a\r\nVia: 1.1 edge");
 
         assertThat(received.fieldValues("via")).containsExactly("1.1 edge", version + " usher");
+    }
+
+    @Test
+    void aQueryWithUnencodedUtf8ArrivesUnchanged() throws IOException {
+        var target = new String("/write?db=büro&город=東京".getBytes(UTF_8), ISO_8859_1);
+        var director = StubDirector.answering("one");
+        try (var gateway = TestGatewayOptions.with(director).start();
+                var http1 = RawClient.connect(gateway.port());
+                var http2 = RawHttp2Connection.connect(gateway.port())) {
+            assertThat(http1.post(target, "x").status()).isEqualTo(200);
+            assertThat(http2.request(1, "POST", target, true).response(1).status())
+                    .isEqualTo("200");
+
+            assertThat(director.received())
+                    .extracting(ReceivedRequest::line)
+                    .hasSize(2)
+                    .containsOnly("POST " + target + " HTTP/1.1");
+        }
     }
 
     private static ReceivedRequest forward(StubDirector director, String versionAndFields) throws IOException {

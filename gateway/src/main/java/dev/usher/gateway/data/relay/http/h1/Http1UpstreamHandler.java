@@ -236,6 +236,10 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
                 && !(head.isWebSocketUpgrade()
                         && exchange.requestHead().isWebSocketUpgrade()
                         && WebSocketAcceptance.isValid(exchange.requestHead(), head));
+        if (length == HttpHeadParser.TOO_LARGE && head.connectionOptions <= HttpHead.CONNECTION_OPTIONS_MAX) {
+            fail("sent a response head of more than " + HEAD_BYTES_MAX / 1024 + " KiB, which is the gateway's limit");
+            return false;
+        }
         if (length < 0 || conflictingLengths || unexpectedSwitch) {
             otherProtocol = partialHead.isEmpty() && isHttp2(in);
             fail(otherProtocol ? "answered by HTTP/2 (expected: HTTP/1.1)" : "sent an invalid HTTP/1.1 response head");

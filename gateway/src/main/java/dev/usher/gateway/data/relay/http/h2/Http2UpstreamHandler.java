@@ -215,6 +215,14 @@ final class Http2UpstreamHandler extends Http2Connection {
             checkNotIdle(streamId);
             return;
         }
+        if (head == null && trailer == null && decoder.wasTooLarge()) {
+            throw Http2Exception.streamError(
+                    streamId,
+                    Http2Error.PROTOCOL_ERROR,
+                    "a response %s of more than %d KiB, which is the gateway's limit",
+                    isTrailer ? "trailer" : "head",
+                    HEAD_BYTES_MAX / 1024);
+        }
         try {
             if (isTrailer) {
                 stream.onTrailer(trailer, endStream);

@@ -148,6 +148,8 @@ public record ErrorResponse(int status, String title, Map<String, String> fields
                 loggedDetail == null
                         ? detail(cause)
                         : detail(cause) + " " + UNSAFE.matcher(loggedDetail).replaceAll("'");
+            case HEADER_TOO_LARGE ->
+                RequestRule.FIELD_COUNT.text.equals(loggedDetail) ? RequestRule.FIELD_COUNT.text : detail(cause);
             default -> detail(cause);
         };
     }

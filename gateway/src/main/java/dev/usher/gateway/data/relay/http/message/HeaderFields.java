@@ -11,10 +11,12 @@ import java.util.Locale;
 /// reach the positions without another reference. *Confined to one event loop.*
 public abstract sealed class HeaderFields permits HttpHead {
 
+    /// The limit for a request. A response is limited only by its bytes, because the Director has already processed the
+    /// request, and a sender that got an error would send the data again.
     public static final int FIELDS_MAX = 128;
 
     /// Limited because each field is compared with each connection option.
-    static final int CONNECTION_OPTIONS_MAX = 64;
+    public static final int CONNECTION_OPTIONS_MAX = 64;
 
     /// How the schemes begin that authenticate a connection. The first stands for Negotiate and Nego2.
     private static final String[] CONNECTION_SCHEMES = {"nego", "ntlm", "kerberos", "credssp"};
@@ -34,7 +36,7 @@ public abstract sealed class HeaderFields permits HttpHead {
     public boolean[] withheld;
 
     /// Number of options in Connection fields, without `close` and `keep-alive`.
-    int connectionOptions;
+    public int connectionOptions;
     final int[] optionStart;
     final int[] optionEnd;
 
@@ -190,8 +192,7 @@ public abstract sealed class HeaderFields permits HttpHead {
         fieldCount = other.fieldCount;
         ensureFields(fieldCount);
         // One more, as the first line's end is stored even when there are no fields.
-        int fields = Math.min(fieldCount + 1, FIELDS_MAX);
-        System.arraycopy(other.lineStart, 0, lineStart, 0, fields);
+        System.arraycopy(other.lineStart, 0, lineStart, 0, fieldCount + 1);
         System.arraycopy(other.nameEnd, 0, nameEnd, 0, fieldCount);
         System.arraycopy(other.valueStart, 0, valueStart, 0, fieldCount);
         System.arraycopy(other.valueEnd, 0, valueEnd, 0, fieldCount);

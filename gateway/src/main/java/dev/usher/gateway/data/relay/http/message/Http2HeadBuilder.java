@@ -181,7 +181,8 @@ public final class Http2HeadBuilder extends DefaultHttp2Headers {
 
     private void addField(AsciiString name, AsciiString value) {
         int i = trailer ? 0 : target.fieldCount;
-        if (i == HttpHead.FIELDS_MAX) {
+        if (i == HttpHead.FIELDS_MAX && target.isRequest) {
+            target.brokenRule = RequestRule.FIELD_COUNT;
             tooLarge = true;
             return;
         }

@@ -20,7 +20,7 @@ public final class HttpCharacters {
     static final int TARGET = 1 << 2;
 
     /// Characters of a query: also those that RFC 3986 wants escaped and many clients send, as in
-    /// `{job="x"}`.
+    /// `{job="x"}`, and the bytes of text beyond ASCII.
     static final int QUERY = 1 << 3;
 
     /// Characters of a host name.
@@ -114,7 +114,7 @@ public final class HttpCharacters {
                     | classUnless("\"#,/:<>?@[\\]^`{|}", c, HOST)
                     | (Character.isDigit(c) ? DIGIT : 0));
         }
-        Arrays.fill(classes, 0x80, 0x100, (short) VALUE);
+        Arrays.fill(classes, 0x80, 0x100, (short) (VALUE | QUERY));
         classes[' '] = VALUE | SPACE;
         classes['\t'] = VALUE | SPACE;
         return classes;

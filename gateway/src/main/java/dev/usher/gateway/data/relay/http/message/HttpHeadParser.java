@@ -57,9 +57,11 @@ public final class HttpHeadParser {
         };
     }
 
-    /// The text of the rule that `head` has broken; null unless `result` is [#MALFORMED].
+    /// The text of the rule that `head` has broken; null unless `result` is [#MALFORMED] or the head has too many
+    /// fields.
     public static @Nullable String detailOf(int result, HttpHead head) {
-        return result == MALFORMED && head.brokenRule != null ? head.brokenRule.text : null;
+        var rule = head.brokenRule;
+        return rule != null && result == (rule == RequestRule.FIELD_COUNT ? TOO_LARGE : MALFORMED) ? rule.text : null;
     }
 
     /// Skips one empty line before a request (RFC 9112, 2.2), if it is complete.
@@ -201,7 +203,8 @@ public final class HttpHeadParser {
         int position = start;
         head.lineStart[0] = start;
         while (position < head.filled && head.bytes[position] != '\r') {
-            if (head.fieldCount == HttpHead.FIELDS_MAX) {
+            if (head.fieldCount == HttpHead.FIELDS_MAX && head.isRequest) {
+                head.brokenRule = RequestRule.FIELD_COUNT;
                 return TOO_LARGE;
             }
             head.ensureFields(head.fieldCount + 1);

@@ -1,14 +1,16 @@
 package dev.usher.gateway.data.relay.http.message;
 
-/// The rules for whose breach a request gets 400. The response and the access log name the rule by a fixed text, so
-/// they repeat nothing that the client sent.
+/// The rules for whose breach a request gets 400, or 431 for too many fields. The response and the access log name the
+/// rule by a fixed text, so they repeat nothing that the client sent.
 public enum RequestRule {
     METHOD("The request must begin with a method and one space."),
-    TARGET("The target must be a path or an http(s) URL, without spaces, control characters or a fragment."),
+    TARGET("The target must be a path or an http(s) URL, without spaces, control characters or a fragment."
+            + " Only its query may have unencoded characters beyond ASCII."),
     CONNECT("The method CONNECT is not supported."),
     VERSION("The request line must end with HTTP/1.1 or HTTP/1.0, after a target without spaces."),
     LINE_END("Each line must end with CR LF."),
     FIELD_NAME("A header line must begin with a name and a colon, without white space or separators."),
+    FIELD_COUNT("A request may have at most " + HeaderFields.FIELDS_MAX + " header fields."),
     FIELD_VALUE("A header value must not contain control characters."),
     CONTENT_LENGTH("Content-Length must appear once, as a number of at most 18 digits."),
     TRANSFER_ENCODING("Transfer-Encoding needs HTTP/1.1, and must be a list in which nothing follows chunked."),

@@ -47,7 +47,9 @@ public final class Http1ParserChecks {
         for (int i = 0; i < whole.messages.size(); i++) {
             var message = whole.messages.get(i);
             requireAtMost("bytes of a head", message.headBytes(), headBytesMax);
-            requireAtMost("fields of a head", message.head().fields().size(), HttpHead.FIELDS_MAX);
+            if (requests) {
+                requireAtMost("fields of a request", message.head().fields().size(), HttpHead.FIELDS_MAX);
+            }
             requireAtMost("bytes of a trailer", message.trailer().length(), TRAILER_BYTES_MAX);
             compareWithNetty(Arrays.copyOfRange(bytes, start, message.end()), requests, message);
             checkForwarded(inPieces.forwarded.get(i), requests, message);

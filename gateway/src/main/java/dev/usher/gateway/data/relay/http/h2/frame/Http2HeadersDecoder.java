@@ -18,6 +18,7 @@ public final class Http2HeadersDecoder extends DefaultHttp2HeadersDecoder {
     private final Http2HeadBuilder builder;
     private final RepeatedHeaderBlocks repeatedBlocks;
     private boolean remembersBlocks;
+    private boolean lastTooLarge;
 
     public Http2HeadersDecoder(Http2EventLoopState http2, long headerBytesMax) {
         super(false, headerBytesMax);
@@ -87,12 +88,19 @@ public final class Http2HeadersDecoder extends DefaultHttp2HeadersDecoder {
         return trailer;
     }
 
+    /// Returns whether the head or trailer for which this decoder has just returned null was too large.
+    public boolean wasTooLarge() {
+        return lastTooLarge;
+    }
+
     private boolean decode(int streamId, ByteBuf block, HttpHead target, boolean isTrailer) throws Http2Exception {
         builder.start(target, isTrailer);
+        lastTooLarge = false;
         try {
             decodeHeaders(streamId, block);
             return true;
         } catch (Http2Exception.HeaderListSizeException exceeded) {
+            lastTooLarge = true;
             return false;
         }
     }
