@@ -17,11 +17,11 @@ pool:
   discover: ""
   # The collectors' ports, by the name of their service. Set one to null if your collectors do not have it.
   services: {otlp_grpc: 4317, otlp_http: 4318}
-  # The allow-list: the IP addresses, ranges and CIDR blocks that may send. An empty list admits every address.
-  allow: []
-  # If this list has entries, each sender needs one of these tokens. `usher token new --name NAME` prints a token and
-  # its entry, which has only a digest: {name: agents, digest: "sha256:...", expires: unlimited}.
-  tokens: []
+  # The allow-list: the IP addresses, ranges and CIDR blocks that may send. With null, every address may send.
+  allow: null
+  # The tokens of which each sender needs one. With null, senders need none. `usher token new --name NAME` prints a token
+  # and its entry, which has only a digest: {name: agents, digest: "sha256:...", expires: unlimited}.
+  tokens: null
   # Any other setting of the pool, such as `health: {port: 13133, path: /}` or `balancing: {hash_on: trace_id}`.
   config: {}
 

@@ -47,8 +47,9 @@
 {{- end }}
 
 {{/*
-Refuses a listener of a LoadBalancer through which anybody could reach a cluster. The chart can tell that only without a store,
-where all clusters are in the file. Takes the configuration (config), the listener's name (listener) and the value's path (path).
+Refuses a listener of a LoadBalancer or NodePort through which anybody could reach a cluster. The chart can tell that only
+without a store, where all clusters are in the file. Takes the configuration (config), the listener's name (listener), and the
+Service's type with its path in the values (value).
 */}}
 {{- define "usher.checkAccess" -}}
 {{- range $listener := .config.listeners }}
@@ -61,7 +62,7 @@ where all clusters are in the file. Takes the configuration (config), the listen
         {{- $hasAllowList := or (include "usher.isTrue" ((.access).restriction).enabled) ($route.match).source }}
         {{- if and (eq (toString .name) (toString ($route.target).cluster)) (not (or $needsToken $hasAllowList)) }}
           {{- $remedy := eq $token "not_required" | ternary "an allow-list in pool.allow" "tokens in pool.tokens, an allow-list in pool.allow" }}
-          {{- fail (printf "%s: LoadBalancer, and the listener %s admits everybody to the cluster %v (expected: %s, or the type ClusterIP)" $.path $.listener .name $remedy) }}
+          {{- fail (printf "%s, and the listener %s admits everybody to the cluster %v (expected: %s, or the type ClusterIP)" $.value $.listener .name $remedy) }}
         {{- end }}
       {{- end }}
     {{- end }}

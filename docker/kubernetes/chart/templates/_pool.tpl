@@ -26,11 +26,17 @@
   {{- range $values.allow | default list | join "," | splitList "," }}
     {{- with trim . }}{{ $sources = append $sources . }}{{ end }}
   {{- end }}
+  {{- /* Removing the last source or revoking the last token must not admit everybody. */}}
+  {{- if and (not $sources) (not (kindIs "invalid" $values.allow)) }}
+    {{- fail "pool.allow: empty (expected: at least one address, range or CIDR block, or null to admit every address)" }}
+  {{- end }}
+  {{- if and (not $values.tokens) (not (kindIs "invalid" $values.tokens)) }}
+    {{- fail "pool.tokens: empty (expected: at least one token, such as a new one in place of a revoked one, or null to admit senders without a token)" }}
+  {{- end }}
   {{- with $sources }}{{ $_ := set $access "restriction" (dict "enabled" true "sources" .) }}{{ end }}
   {{- range $index, $token := $values.tokens }}
-    {{- /* The message leaves the text out, because it may be the token itself. */}}
     {{- if not (regexMatch "^(?i)sha256:[0-9a-f]{64}$" (toString .digest | trim)) }}
-      {{- fail (printf "pool.tokens[%d].digest: another text (expected: sha256: and 64 hex digits, as `usher token new` prints them)" $index) }}
+      {{- fail (printf "pool.tokens[%d].digest: not a digest, and not shown because it may be the token (expected: sha256: and 64 hex digits, as `usher token new` prints them)" $index) }}
     {{- end }}
   {{- end }}
   {{- with $values.tokens }}{{ $_ := set $access "tokens" (dict "enabled" true "list" .) }}{{ end }}

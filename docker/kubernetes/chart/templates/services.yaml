@@ -20,8 +20,8 @@
 {{- range $target := include "usher.ports" $ | fromJsonArray }}
 {{- $separate := and $.Values.services.separateUdp (eq .protocol "UDP") }}
 {{- if and .listener (eq $protocol (ternary "udp" "tcp" $separate)) }}
-{{- if and (not $hasStore) (eq $type "LoadBalancer") }}
-{{- include "usher.checkAccess" (dict "config" $config "listener" .listener "path" (printf "services.%s.type" $protocol)) }}
+{{- if and (not $hasStore) (ne $type "ClusterIP") }}
+{{- include "usher.checkAccess" (dict "config" $config "listener" .listener "value" (printf "services.%s.type: %s" $protocol $type)) }}
 {{- end }}
 {{- $port := get $ports .listener | default .port | toString | atoi }}
 {{- $key := printf "%d/%s" $port .protocol }}

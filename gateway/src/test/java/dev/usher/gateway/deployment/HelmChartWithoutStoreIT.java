@@ -228,7 +228,7 @@ class HelmChartWithoutStoreIT {
             strings = {
                 "{PUBLIC}",
                 "{PUBLIC, tls: {secretName: issued}}",
-                "{PUBLIC, pool: {allow: [' '], tokens: []}}",
+                "{PUBLIC, pool: {allow: null, tokens: null}}",
                 "{PUBLIC, pool: {allow: [10.0.0.0/8], config: {access: {restriction: {enabled: false}}}}}",
                 "{PUBLIC, pool: {tokens: [TOKEN]}, gateway: {config: {listeners: [{HTTP}, {SYSLOG}]}}}",
                 "{PUBLIC, pool: {tokens: [TOKEN]}, gateway: {config: {clusters: [{name: open}],"
@@ -249,10 +249,14 @@ class HelmChartWithoutStoreIT {
             {autoscaling: {enabled: true}, gateway: {resources: null}} | gateway.resources.requests.cpu: missing
             directors: {enabled: true}                                 | directors.enabled: true (expected: false
             gateway: {config: {store: {url: 'sqlite:a.db'}}}           | gateway.config.store: set (expected: only with
+            services: {tcp: {type: NodePort}}                          | services.tcp.type: NodePort, and the listener
+            pool: {tokens: []}                                         | pool.tokens: empty (expected: at least one
+            pool: {allow: []}                                          | pool.allow: empty (expected: at least one
+            pool: {allow: [' ']}                                       | pool.allow: empty (expected: at least one
             pool: {discover: ' '}                                      | pool.discover: missing (expected: the DNS name
             pool: {discover: 'collectors:4317'}                        | ports belong in pool.services
             pool: {services: {otlp_grpc: null, otlp_http: null}}       | pool.services: empty
-            pool: {tokens: [{name: a, digest: usher_a, expires: 1y}]}  | pool.tokens[0].digest: another text (expected: sha256:
+            pool: {tokens: [{name: a, digest: usher_a, expires: 1y}]}  | pool.tokens[0].digest: not a digest, and not shown
             {tls: {secretName: a}, gateway: {config: {listeners: [{HTTP}]}}}       | tls.secretName: a, which no listener uses
             gateway: {config: {listeners: [{HTTP, tls: {certificates: [{}]}}]}}    | tls.secretName: missing
             """)
