@@ -186,7 +186,8 @@ public final class CertificateCommand extends BaseCommand.Group {
             try {
                 return TypedText.parseHost(TypedText.strip(value));
             } catch (IllegalArgumentException _) {
-                throw new TypeConversionException(value + " (expected: " + HostSyntax.EXPECTED + ")");
+                throw new TypeConversionException(
+                        value + " (expected: " + HostSyntax.EXPECTED + ", without a scheme, a port or a wildcard)");
             }
         }
     }

@@ -80,6 +80,11 @@ record InitCertificate(String host, Path trustedFile, Instant expiry) {
         } catch (CertificateLoadException refusal) {
             problems = refusal.problems();
         }
+        if (problems.stream().anyMatch(problem -> problem.contains("the key is encrypted"))) {
+            throw new IllegalArgumentException(
+                    "--tls-key: " + flags.gateway.key
+                            + " is encrypted (expected: a key without a password, as openssl pkey -in FILE -out NEW_FILE writes it)");
+        }
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", problems));
         }

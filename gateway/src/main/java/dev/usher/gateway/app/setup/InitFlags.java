@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /// The flags of `usher init`: those of the one-line start, and those for certificates, the token and the store.
 final class InitFlags {
     private static final String SYSLOG_ADDRESS = ":5514";
-    private static final int OTLP_GRPC_PORT = 4317;
+    static final int OTLP_GRPC_PORT = 4317;
 
     @Mixin
     GatewayFlags gateway = new GatewayFlags();

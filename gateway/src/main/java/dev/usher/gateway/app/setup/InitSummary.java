@@ -81,6 +81,12 @@ record InitSummary(
         if (gateway.pool.grpcPort != null) {
             notes.add("OTLP by gRPC goes to port " + gateway.pool.grpcPort + " of the Directors");
         }
+        boolean sendsHttp =
+                gateway.protocol == ListenerKind.HTTP || gateway.directorProtocol == DirectorProtocol.OTLP_HTTP;
+        if (sendsHttp && gateway.pool.hasPort(InitFlags.OTLP_GRPC_PORT)) {
+            notes.add("port 4317 of a collector usually takes only gRPC, so OTLP by HTTP and syslog would fail;"
+                    + " give the collectors' port 4318, and gRPC still goes to 4317");
+        }
         if (gateway.mayBeSyslog() && gateway.directorProtocol == DirectorProtocol.OTLP_HTTP) {
             notes.add("Directors get the messages as OTLP logs");
         } else if (gateway.protocol == ListenerKind.SYSLOG) {

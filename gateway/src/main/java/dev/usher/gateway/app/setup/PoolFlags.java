@@ -101,9 +101,16 @@ final class PoolFlags {
     /// Whether all Directors have the port that is registered for OTLP by HTTP.
     boolean hasOtlpHttpPort() {
         if (discover != null) {
-            return TypedText.strip(discover).endsWith(":" + OTLP_HTTP_PORT);
+            return hasPort(OTLP_HTTP_PORT);
         }
         return addresses().stream().allMatch(address -> address.port() == OTLP_HTTP_PORT);
+    }
+
+    /// Returns whether at least one Director has this port.
+    boolean hasPort(int port) {
+        return discover != null
+                ? TypedText.strip(discover).endsWith(":" + port)
+                : addresses().stream().anyMatch(address -> address.port() == port);
     }
 
     boolean hasHealthFlag() {

@@ -73,7 +73,10 @@ public final class StoreCopyWriter implements AutoCloseable {
     StoreCopy readSavedRevocations() {
         var revocations = file.readRevocations();
         if (revocations == null) {
-            LOG.log(Level.WARNING, "without the store or its copy, no token of the file is known to be revoked");
+            LOG.log(
+                    Level.WARNING,
+                    "the gateway has read neither the store nor a copy of it, so it has no stored clusters or tokens yet, and"
+                            + " accepts each token of its file, even one that was revoked in the store");
         }
         return revocations;
     }

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -249,6 +250,46 @@ class InitCommandTest {
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("usher.yaml", "agents.token");
         assertThat(usher("validate", folder.resolve("usher.yaml").toString()).err)
                 .isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void anEncryptedKeyIsRefusedWithTheCommandThatDecryptsIt() throws IOException, InterruptedException {
+        var own = ownCertificate();
+        var key = own.resolve("encrypted.key").toString();
+        var openssl = new ProcessBuilder(
+                "openssl",
+                "pkey",
+                "-in",
+                own.resolve("own.key").toString(),
+                "-aes128",
+                "-passout",
+                "pass:word",
+                "-out",
+                key);
+        assertThat(openssl.start().waitFor()).isZero();
+
+        var result = init(
+                "--to 192.0.2.1:1 --tls-certificate", own.resolve("own.crt").toString(), "--tls-key", key);
+
+        assertThat(result.err).contains("--tls-key: " + key + " is encrypted", "openssl pkey");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--to 192.0.2.1:4317 --host a.example, true",
+        "'--to 192.0.2.1:4318,192.0.2.2:4317 --host a.example', true",
+        "--discover collectors.example:4317 --host a.example, true",
+        "--to 192.0.2.1:4317 --host a.example --protocol grpc, false",
+        "--to 192.0.2.1:4318 --host a.example, false"
+    })
+    void theGrpcPortGetsANoteWhereHttpWouldGoToIt(String flags, boolean noted) {
+        var result = init(flags);
+
+        assertThat(result.code).as(result.err).isZero();
+        assertThat(result.err.contains("usually takes only gRPC"))
+                .as(result.err)
+                .isEqualTo(noted);
     }
 
     @Test
