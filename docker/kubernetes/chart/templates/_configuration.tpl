@@ -8,7 +8,8 @@ version: 1
 gateway:
   name: ${env:POD_NAME}
   data_dir: /var/lib/usher/gateway
-  shutdown: {ready_delay: 0s, drain_timeout: {{ .Values.gateway.drainSeconds }}s}
+  {{- /* During ready_delay, each response tells its sender to reconnect, so no busy connection is closed between two requests. */}}
+  shutdown: {ready_delay: {{ empty (include "usher.hasStore" .) | ternary "5s" "0s" }}, drain_timeout: {{ .Values.gateway.drainSeconds }}s}
 metrics:
   address: 0.0.0.0:9464
 {{- if include "usher.hasStore" . }}

@@ -62,6 +62,7 @@ class HelmChartWithoutStoreIT {
         assertThat(at(service, "/spec/selector")).isEqualTo(at(gateways, "/spec/template/metadata/labels"));
         assertThat(ports(service)).containsExactly("otlp-grpc 4317", "otlp-http 4318");
         assertThat(load(chart).store()).isNull();
+        assertThat(load(chart).gateway().notReadyPeriod()).isPositive();
         assertThat(at(file(chart), "/clusters/0/discover/dns")).isEqualTo("collectors.monitoring.svc");
     }
 
