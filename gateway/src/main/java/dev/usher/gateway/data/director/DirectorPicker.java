@@ -16,6 +16,9 @@ import java.util.random.RandomGenerator;
 /// `least_requests` takes the less busy of two picked at random ("the power of two choices", Mitzenmacher
 /// 2001): about as even as comparing all, but event loops do not all send to the same least busy Director
 /// at once. With weights, both the draw and the comparison follow them, so they hold at any load.
+///
+/// Under no policy does load move an exchange to a Director that is earlier in its slow start. A new Director has
+/// nothing in flight, so it would otherwise win every comparison, however small its share is.
 public final class DirectorPicker {
     /// With so few exchanges in flight a Director keeps its keys, whatever the others have. Otherwise two requests
     /// at once would be enough to split a client of an idle cluster.
@@ -41,6 +44,7 @@ public final class DirectorPicker {
     private final BalancingPolicy policy;
     private final RandomGenerator random;
     private final RendezvousTable table;
+    private final int[] fullShares;
     private final DirectorQuery reusedQuery = new DirectorQuery();
 
     /// Without slow starts, each step of which would move channels and traces.
@@ -52,7 +56,7 @@ public final class DirectorPicker {
         this.policy = settings.policyOfExchanges();
         this.random = random;
         this.table = new RendezvousTable(service, service::shares);
-        var fullShares = service.fullShares();
+        this.fullShares = service.fullShares();
         this.channels = new RendezvousTable(service, () -> fullShares);
     }
 
@@ -210,7 +214,14 @@ public final class DirectorPicker {
         var shares = service.shares();
         boolean secondIsLessBusy = (long) load.applyAsInt(endpoint(second)) * shares[first]
                 < (long) load.applyAsInt(endpoint(first)) * shares[second];
-        choice.setPicked(secondIsLessBusy ? second : first, secondIsLessBusy ? first : second);
+        boolean takesSecond = secondIsLessBusy && !isEarlierInSlowStart(second, first);
+        choice.setPicked(takesSecond ? second : first, takesSecond ? first : second);
+    }
+
+    /// Whether the Director at `index` has a smaller part of its full share than the one at `other` has.
+    private boolean isEarlierInSlowStart(int index, int other) {
+        var shares = service.shares();
+        return (long) shares[index] * fullShares[other] < (long) shares[other] * fullShares[index];
     }
 
     private int draw(long candidates) {
@@ -222,13 +233,24 @@ public final class DirectorPicker {
     /// Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam 2016). As the limit is at least the
     /// fair share, some Director is below it.
     private int firstBelowLoadLimit(DirectorChoice choice, long key, ToIntFunction<EndpointHealth> load) {
-        long candidates = choice.remaining();
-        int index = table.first(key, candidates);
-        while (Long.bitCount(choice.remaining()) > 1 && isAboveLoadLimit(index, candidates, load)) {
+        int index = table.first(key, choice.remaining());
+        long candidates = withoutEarlierInSlowStart(choice.remaining(), index);
+        while (Long.bitCount(choice.remaining() & candidates) > 1 && isAboveLoadLimit(index, candidates, load)) {
             choice.exclude(1L << index, ExclusionReason.HASH_LOAD_LIMIT);
-            index = table.first(key, choice.remaining());
+            index = table.first(key, choice.remaining() & candidates);
         }
         return index;
+    }
+
+    /// Those of `directors` that are at least as far in their slow start as the one at `index`.
+    private long withoutEarlierInSlowStart(long directors, int index) {
+        long kept = directors;
+        for (long bits = service.isStartingSlowly() ? directors : 0; bits != 0; bits &= bits - 1) {
+            if (isEarlierInSlowStart(Long.numberOfTrailingZeros(bits), index)) {
+                kept &= ~Long.lowestOneBit(bits);
+            }
+        }
+        return kept;
     }
 
     private boolean isAboveLoadLimit(int index, long candidates, ToIntFunction<EndpointHealth> load) {

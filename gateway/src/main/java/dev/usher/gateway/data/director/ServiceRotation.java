@@ -33,6 +33,7 @@ public final class ServiceRotation {
     private final long local;
     private int[] shares;
     private boolean sharesEqual;
+    private boolean startingSlowly;
 
     public ServiceRotation(ClusterBalancingState cluster, ServiceName service, long nowNanos) {
         this.cluster = cluster;
@@ -44,6 +45,7 @@ public final class ServiceRotation {
                 settings.prefersLocalZone() ? cluster.matching(Director::inLocalZone) & withService & withWeight : 0;
         this.shares = currentShares(nowNanos);
         this.sharesEqual = areEqual(shares);
+        this.startingSlowly = !Arrays.equals(shares, fullShares());
     }
 
     public ClusterBalancingState cluster() {
@@ -187,6 +189,11 @@ public final class ServiceRotation {
         return sharesEqual;
     }
 
+    /// Whether a slow start reduces the share of any Director.
+    boolean isStartingSlowly() {
+        return startingSlowly;
+    }
+
     /// Advances slow starts. A Director that is out is kept at the beginning of its own, so that it gets no burst
     /// between its return and the next call.
     public void updateShares(long nowNanos) {
@@ -206,6 +213,7 @@ public final class ServiceRotation {
         if (!Arrays.equals(current, shares)) {
             shares = current;
             sharesEqual = areEqual(current);
+            startingSlowly = !Arrays.equals(current, fullShares());
         }
     }
 

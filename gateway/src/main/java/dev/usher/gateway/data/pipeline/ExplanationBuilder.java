@@ -226,11 +226,14 @@ public record ExplanationBuilder(Kind kind, DecisionRecord record, Configuration
             case CONSISTENT_HASH ->
                 "the hash of " + choice.settings().hashOn() + (picked ? " leads to it" : " ranks it lower");
             case LEAST_REQUESTS -> {
-                if (picked) {
-                    yield "drawn with "
-                            + choice.directors().get(choice.runnerUp()).name() + ", and no busier";
+                if (!picked && index != choice.runnerUp()) {
+                    yield "not one of the two that were drawn";
                 }
-                yield index == choice.runnerUp() ? "drawn, but no less busy" : "not one of the two that were drawn";
+                var runnerUp = choice.directors().get(choice.runnerUp());
+                var comparison =
+                        picked ? "drawn with " + runnerUp.name() + ", and no busier" : "drawn, but no less busy";
+                boolean startsSlowly = choice.weight(choice.runnerUp()) < runnerUp.weight();
+                yield startsSlowly ? comparison + ", or " + runnerUp.name() + " is in its slow start" : comparison;
             }
         };
     }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -192,6 +193,44 @@ class WeightsAndHashingTest {
         assertThat(service.status(1).untilEpochMillis()).isEqualTo(time.epochMillis() + 50_000);
         assertThat(service.weightAfter(50, 1)).isEqualTo(200);
         assertThat(service.status(1)).isEqualTo(new DirectorRotationStatus(200, null, "", null));
+    }
+
+    /// The first Director holds 100 long polls, so that the new ones always have less in flight.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # balancing                                    | new Directors
+            policy: least_requests                         | 1
+            policy: least_requests                         | 4
+            policy: weighted                               | 1
+            policy: round_robin                            | 1
+            policy: consistent_hash                        | 7
+            policy: consistent_hash, hash_load_limit: 110  | 1
+            """)
+    void aSlowStartLimitsTheShareHoweverBusyTheOthersAre(String balancing, int added) {
+        var service = new Balanced(
+                balancing + ", slow_start: 120s",
+                IntStream.rangeClosed(0, added).map(_ -> 100).toArray());
+        IntStream.range(0, 100).forEach(_ -> service.occupy(0));
+        IntStream.rangeClosed(1, added).forEach(i -> service.setHealth(i, DirectorHealth.DOWN));
+        service.weightAfter(1, 0);
+        IntStream.rangeClosed(1, added).forEach(i -> service.setHealth(i, DirectorHealth.UP));
+
+        for (int seconds : new int[] {6, 54}) {
+            int weight = added * service.weightAfter(seconds, 1);
+
+            assertThat(KEYS - service.count(KEYS)[0]).isCloseTo(KEYS * weight / (100 + weight), within(KEYS / 50));
+        }
+    }
+
+    @Test
+    void aBusyDirectorInItsSlowStartStillLosesRequestsToAnIdleOne() {
+        var service = new Balanced("slow_start: 120s", 100, 100);
+        service.setHealth(1, DirectorHealth.DOWN);
+        service.weightAfter(1, 0);
+        service.setHealth(1, DirectorHealth.UP);
+        service.occupy(1);
+
+        assertThat(service.count(200)).containsExactly(200, 0);
     }
 
     @Test
