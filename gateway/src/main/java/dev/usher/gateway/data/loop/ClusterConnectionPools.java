@@ -102,7 +102,10 @@ public final class ClusterConnectionPools {
             for (var service : director.services().entrySet()) {
                 var created = services.computeIfAbsent(service.getKey(), name -> createService(name, random, nowNanos));
                 var settings = cluster().service(service.getKey());
-                created.pools[i] = pools.poolsOf(created.endpoints().endpoint(i), settings.tls());
+                created.pools[i] = pools.poolsOf(
+                        created.endpoints().endpoint(i),
+                        settings.tls(),
+                        cluster().health());
                 var host = settings.hostFor(director.address(), service.getValue());
                 created.hosts[i] = host == null ? null : host.getBytes(StandardCharsets.US_ASCII);
             }

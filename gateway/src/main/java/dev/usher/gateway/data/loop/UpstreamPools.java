@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.loop;
 
 import dev.usher.foundation.address.HostLookup;
+import dev.usher.gateway.core.config.cluster.HealthSettings;
 import dev.usher.gateway.core.snapshot.DirectorTls;
 import dev.usher.gateway.data.count.LatencyHistogram;
 import dev.usher.gateway.data.count.TrafficSample;
@@ -10,10 +11,12 @@ import dev.usher.gateway.data.net.ClientTlsContexts;
 import dev.usher.gateway.data.net.ProcessFiles;
 import dev.usher.gateway.data.relay.http.HttpRelay;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +43,7 @@ public final class UpstreamPools {
     private final Bootstrap bootstrap;
     private final @Nullable KeyManager clientCertificate;
     private final int connectionsMax;
+    private final ConnectionWatchdog watchdog;
     private final Map<PoolKey, EndpointPools> pools = new HashMap<>();
     private final Map<DirectorTls, ClientTlsContexts> tlsContexts = new HashMap<>();
 
@@ -57,6 +61,7 @@ public final class UpstreamPools {
         final UpstreamEndpoint endpoint;
         final LatencyHistogram latency = new LatencyHistogram();
         private final EndpointHealth health;
+        private final ConnectionWatchdog.Target watched;
         private ProtocolPools shared;
 
         /// At most one for each client connection.
@@ -65,6 +70,8 @@ public final class UpstreamPools {
         private EndpointPools(UpstreamEndpoint endpoint, EndpointHealth health) {
             this.health = health;
             this.endpoint = endpoint;
+            this.watched = watchdog.newTarget(health.toString());
+            endpoint.setWatchdog(watched);
             this.shared = createPools(null);
         }
 
@@ -185,19 +192,23 @@ public final class UpstreamPools {
                 .channelFactory(ProcessFiles.sparingReserve(netty.channelFactory()))
                 .disableResolver());
         this.connectionsMax = netty.connectionsPerDirector();
+        this.watchdog = new ConnectionWatchdog(http.loop.ticker.nanos());
     }
 
     /// Finds or creates the pools of one port.
     ///
     /// @param tls null for plain connections
-    EndpointPools poolsOf(EndpointHealth endpoint, @Nullable DirectorTls tls) {
+    /// @param checks of its cluster, which say how long a Director may be silent
+    EndpointPools poolsOf(EndpointHealth endpoint, @Nullable DirectorTls tls, HealthSettings checks) {
         var key = new PoolKey(
                 endpoint.director(),
                 endpoint.address().host(),
                 endpoint.address().port(),
                 tls);
         used.add(key);
-        return pools.computeIfAbsent(key, _ -> create(key, endpoint));
+        var port = pools.computeIfAbsent(key, _ -> create(key, endpoint));
+        port.watched.setSilenceTimeout(Collections.max(List.of(checks.timeout(), checks.silenceTimeout())));
+        return port;
     }
 
     private EndpointPools create(PoolKey key, EndpointHealth health) {
@@ -265,8 +276,11 @@ public final class UpstreamPools {
         });
     }
 
-    /// Closes connections that have been idle for too long, or lead to an earlier address of their Director.
+    /// Closes connections that have been idle for too long, are no longer acknowledged, or lead to an earlier address
+    /// of
+    /// their Director.
     public void closeExpired() {
+        watchdog.run(http.loop.ticker.nanos());
         pools.values().forEach(EndpointPools::followAddress);
         pools.values().forEach(EndpointPools::checkPauses);
         pools.values().forEach(pool -> pool.forEach(UpstreamConnectionPool::closeExpired));

@@ -61,7 +61,8 @@ public record HealthSettings(
             Keys.duration("silence_timeout", "10s", "10ms", "5m")
                     .tagged(Since.level(3))
                     .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
-                            + " for `timeout`, is unhealthy."),
+                            + " for `timeout`, is unhealthy. A single connection whose packets stay unacknowledged"
+                            + " for longer is reset."),
             Keys.integer("healthy_after", 2, 1, 100)
                     .doc("Successful checks in a row that make a Director healthy again."),
             Keys.integer("unhealthy_after", 2, 1, 100)

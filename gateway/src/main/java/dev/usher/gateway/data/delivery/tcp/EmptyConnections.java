@@ -219,7 +219,10 @@ public final class EmptyConnections implements CloseJudge {
 
         @Override
         public void onBroken(RejectionCause cause, String reason) {
-            report(empty, new CloseEvent.Ended(empty, cause == RejectionCause.DIRECTOR_RESET));
+            // A connection that the gateway gave up for its silence has brought no answer of the Director.
+            if (cause != RejectionCause.DIRECTOR_TIMEOUT) {
+                report(empty, new CloseEvent.Ended(empty, cause == RejectionCause.DIRECTOR_RESET));
+            }
         }
     }
 }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class NamedHostConnections {
 
     private static final AttributeKey<Boolean> OUTDATED = AttributeKey.valueOf(NamedHostConnections.class, "outdated");
-    private static final int SILENCE_MILLIS_MAX = 10_000;
     private static final int KEEPALIVE_SECONDS = 3;
 
     private final HostLookup host;
@@ -63,12 +62,10 @@ public final class NamedHostConnections {
                 && remote.getAddress().equals(address);
     }
 
-    /// No health check watches the old address, so the kernel has to end the connection if that machine vanishes.
+    /// No health check watches the old address, so early probes let [ConnectionWatchdog] see if that machine vanishes.
     private void mark(Channel channel) {
         channels.remove(channel);
         channel.attr(OUTDATED).set(true);
-        channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, SILENCE_MILLIS_MAX);
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_SECONDS);
-        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_SECONDS);
     }
 }

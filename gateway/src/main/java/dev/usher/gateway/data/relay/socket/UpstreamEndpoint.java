@@ -41,6 +41,7 @@ public final class UpstreamEndpoint {
     private final int port;
     private final NamedHostConnections connections;
     private final @Nullable TlsHandlerFactory tls;
+    private ConnectionWatchdog.@Nullable Target watchdog;
 
     /// Creates the TLS handler of a new connection, which verifies the Director.
     public interface TlsHandlerFactory {
@@ -66,6 +67,11 @@ public final class UpstreamEndpoint {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.AUTO_CLOSE, false);
+    }
+
+    /// Has `target` watch the connections that are opened from now on.
+    public void setWatchdog(ConnectionWatchdog.Target target) {
+        watchdog = target;
     }
 
     public EventLoop eventLoop() {
@@ -158,9 +164,12 @@ public final class UpstreamEndpoint {
         };
     }
 
-    private static void onConnected(
+    private void onConnected(
             Future<Channel> connected, String protocol, Duration timeout, Consumer<@Nullable ConnectFailure> done) {
         if (connected.isSuccess()) {
+            if (watchdog != null) {
+                watchdog.watch(connected.getNow(), protocol.equals(HTTP2));
+            }
             awaitHandshake(connected.getNow(), protocol, timeout, done);
         } else {
             done.accept(connectFailure(connected.cause()));

@@ -5,6 +5,7 @@ import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelOption;
@@ -174,7 +175,11 @@ public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
         if (!NetworkErrorDetector.causedByPeer(error)) {
             listener.onBroken(onInternalError.apply(error), "an error of the gateway");
         } else if (state == State.OPEN) {
-            listener.onBroken(RejectionCause.DIRECTOR_RESET, String.valueOf(error.getMessage()));
+            // Some Directors confirm messages by a reset, so the gateway's own reset must not pass for theirs.
+            var cause = error instanceof SilentConnectionException
+                    ? RejectionCause.DIRECTOR_TIMEOUT
+                    : RejectionCause.DIRECTOR_RESET;
+            listener.onBroken(cause, String.valueOf(error.getMessage()));
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.usher.gateway.data.relay.http.message.HttpHead;
 import dev.usher.gateway.data.relay.http.message.LoopMarks;
 import dev.usher.gateway.data.relay.http.message.PathRewrite;
 import dev.usher.gateway.data.relay.http.message.RefusalStyle;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -215,6 +216,10 @@ public final class HttpExchange extends RelayedExchange {
 
     private boolean mayGoTo(AuthenticatedExchange other) {
         return !isAmbiguousAt(other) && !other.routed().mayLeavePrefix(request.head());
+    }
+
+    public Duration responseTimeout() {
+        return context.settings().timeouts().response();
     }
 
     public boolean waitsForConnection() {

@@ -14,6 +14,7 @@ import dev.usher.gateway.data.relay.http.message.PendingInput;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketAcceptance;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -59,6 +60,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     private boolean otherProtocol;
     private boolean reused;
     private boolean connectionBroken;
+    private boolean unacknowledged;
     private boolean writing;
 
     /// Since when the connection has been idle in its pool.
@@ -338,6 +340,7 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
             // When reading fails, Netty closes the channel. When writing fails, there may still be a
             // response to read.
             connectionBroken = true;
+            unacknowledged |= cause instanceof SilentConnectionException;
         } else {
             gatewayFailure = cause;
             channel().close();
@@ -353,8 +356,15 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
         ctx.fireChannelInactive();
     }
 
+    private String endReason() {
+        if (unacknowledged) {
+            return SilentConnectionException.REASON;
+        }
+        return connectionBroken ? "reset the connection" : "closed the connection";
+    }
+
     private void onConnectionLost(HttpExchange current) {
-        var reason = failure != null ? failure : connectionBroken ? "reset the connection" : "closed the connection";
+        var reason = failure != null ? failure : endReason();
         if (webSocket != null && gatewayFailure != null) {
             webSocket.onInternalError(gatewayFailure);
         } else if (webSocket != null) {

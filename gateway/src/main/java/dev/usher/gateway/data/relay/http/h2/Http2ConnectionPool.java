@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Connections by HTTP/2, which many exchanges share. There is one, and more only when the Director limits how many
-/// requests or how much data each may have. Exchanges that must wait get streams in their order of arrival.
-/// *Confined to one event loop.*
+/// requests or how much data each may have, or stops acknowledging the packets of one. Exchanges that must wait get
+/// streams in their order of arrival. *Confined to one event loop.*
 public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     static final String SETTINGS_LATE = "sent no HTTP/2 settings in time";
@@ -127,7 +127,7 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
             return ready.getFirst();
         }
         var best = leastLoaded();
-        return best != null && (best.flow.hasSendWindow() || !mayOpenAnother()) ? best : null;
+        return best != null && (best.canSend() || !mayOpenAnother()) ? best : null;
     }
 
     private @Nullable Http2UpstreamHandler leastLoaded() {
@@ -265,6 +265,7 @@ public final class Http2ConnectionPool extends UpstreamConnectionPool {
 
     @Override
     public void closeExpired() {
+        ready.forEach(Http2UpstreamHandler::updateSilence);
         if (!waiting.isEmpty()) {
             serveWaiting();
             failOverdue();

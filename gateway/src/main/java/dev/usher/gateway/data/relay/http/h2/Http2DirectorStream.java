@@ -7,9 +7,12 @@ import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
 import dev.usher.gateway.data.relay.http.grpc.GrpcFields;
 import dev.usher.gateway.data.relay.http.message.DefaultHost;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// One request to a Director by HTTP/2, and its response. *Confined to one event loop.*
@@ -19,6 +22,9 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
 
     /// Fewer than common servers take.
     private static final int TRAILER_FIELDS_MAX = 64;
+
+    /// The watchdog sees a silence begin, and sees it last, up to half a second late each.
+    private static final long WATCHDOG_LAG_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Http2UpstreamHandler upstream;
 
@@ -162,8 +168,25 @@ final class Http2DirectorStream extends Http2Stream implements DirectorStream {
         if (failure != null && exchange != null) {
             onGatewayError(failure);
         } else {
-            boolean wasIdle = onReusedConnection && !responseStarted;
-            onLost(wasIdle ? ResponseFailure.STALE_CONNECTION : ResponseFailure.DIRECTOR_FAILED, upstream.endReason());
+            onConnectionLost(upstream.endReason());
+        }
+    }
+
+    private void onConnectionLost(String reason) {
+        boolean wasIdle = onReusedConnection && !responseStarted;
+        onLost(wasIdle ? ResponseFailure.STALE_CONNECTION : ResponseFailure.DIRECTOR_FAILED, reason);
+    }
+
+    /// Ends a stream whose connection has been silent for `timeouts.response`, which may be shorter than the time
+    /// after which the watchdog resets that connection. Nothing else limits a stream without a deadline.
+    @Override
+    public void checkDeadlines(long now) {
+        long silentNanos = ConnectionWatchdog.silentNanos(upstream.channel());
+        if (silentNanos > 0
+                && exchange != null
+                && silentNanos + WATCHDOG_LAG_NANOS
+                        >= exchange.responseTimeout().toNanos()) {
+            upstream.channel().eventLoop().execute(() -> onConnectionLost(SilentConnectionException.REASON));
         }
     }
 

@@ -5,7 +5,9 @@ import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.h2.frame.Http2EventLoopState;
 import dev.usher.gateway.data.relay.socket.ConnectTimers;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
@@ -51,6 +53,10 @@ final class Http2UpstreamHandler extends Http2Connection {
     private int nextStreamId = 1;
     private int resets;
     private long lastReadNanos;
+
+    /// For how long the Director has acknowledged no packet; 0 while it does.
+    private long silentNanos;
+
     private boolean settingsReceived;
     private boolean retired;
 
@@ -123,9 +129,17 @@ final class Http2UpstreamHandler extends Http2Connection {
 
     /// Whether a new exchange should rather use this one.
     boolean isBetterThan(Http2UpstreamHandler other) {
-        return flow.hasSendWindow() == other.flow.hasSendWindow()
-                ? streams.size() < other.streams.size()
-                : flow.hasSendWindow();
+        return canSend() == other.canSend() ? streams.size() < other.streams.size() : canSend();
+    }
+
+    /// Whether a request's body would reach the Director now.
+    boolean canSend() {
+        return flow.hasSendWindow() && silentNanos == 0;
+    }
+
+    /// Takes over the watchdog's latest finding, so that a request need not look it up.
+    void updateSilence() {
+        silentNanos = ConnectionWatchdog.silentNanos(channel());
     }
 
     Http2DirectorStream newStream() {
@@ -291,7 +305,9 @@ final class Http2UpstreamHandler extends Http2Connection {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (NetworkErrorDetector.causedByPeer(cause)) {
             // When reading fails, Netty closes the channel. When writing fails, there may still be responses to read.
-            endReason = "reset the connection";
+            endReason = cause instanceof SilentConnectionException
+                    ? SilentConnectionException.REASON
+                    : "reset the connection";
             retire();
         } else {
             gatewayFailure = cause;
