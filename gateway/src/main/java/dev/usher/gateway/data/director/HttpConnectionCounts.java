@@ -9,6 +9,10 @@ import java.util.concurrent.atomic.LongAdder;
 /// *Thread-safe:* below the limit, a request only reads what event loops share. Those that connect at the same moment
 /// can exceed the limit by one each.
 public final class HttpConnectionCounts {
+
+    /// How soon the Director closes those that are idle.
+    public final ObservedIdleTime idleTime = new ObservedIdleTime();
+
     private final AtomicInteger open = new AtomicInteger();
     private final LongAdder inUse = new LongAdder();
 

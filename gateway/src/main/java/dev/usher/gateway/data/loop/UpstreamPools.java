@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpstreamPools {
 
     /// Below the keep-alive timeouts of common servers (5 s and more), so that Directors seldom close
-    /// first.
+    /// first. A pool shortens it for a Director that announces or shows a shorter time.
     private static final Duration HTTP1_IDLE = Duration.ofSeconds(4);
 
     /// Longer, as a server that closes an HTTP/2 connection tells which requests it has not processed.

@@ -1,5 +1,6 @@
 package dev.usher.gateway.data.relay.http.h1;
 
+import dev.usher.gateway.data.director.ObservedIdleTime;
 import dev.usher.gateway.data.relay.http.exchange.HttpEventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.UpstreamConnectionPool;
 import dev.usher.gateway.data.relay.socket.UpstreamEndpoint;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Connections by HTTP/1.1, which serve one exchange at a time.
 ///
 /// The connection used last is reused first, so that surplus ones reach their idle timeout and are closed,
-/// and exchanges seldom get one that the Director is about to close. *Confined to one event loop.*
+/// and exchanges seldom get one that the Director is about to close. A request that crosses such a close fails, so no
+/// connection is reused near the idle time that the Director has announced or shown. *Confined to one event loop.*
 public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
     /// So many idle connections may stay for as long as the Director has shown to be safe.
@@ -19,8 +21,17 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     /// With fewer idle connections there is little to save, and the probe might take a Director's only thread.
     private static final int PROBED_FROM = 8;
 
+    /// A connection is not reused in the last second of an announced idle time, nor in its second half.
+    private static final long ANNOUNCED_MARGIN_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// A Director that restarts under load closes connections that were hardly idle. That must not cost each of the
+    /// following requests a new connection.
+    private static final long OBSERVED_REUSE_NANOS_MIN = Duration.ofMillis(20).toNanos();
+
     private final ArrayDeque<Http1UpstreamHandler> idle = new ArrayDeque<>();
     private final KeepAliveProbe keepAlive = new KeepAliveProbe();
+    private final ObservedIdleTime idleTime;
+    private final ShortIdleTimeProbe shortIdleTime;
 
     /// The connection of a reserved pool that the Director has authenticated. It is used first, and never in [#idle].
     private @Nullable Http1UpstreamHandler session;
@@ -29,6 +40,8 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
 
     public Http1ConnectionPool(HttpEventLoopState loop, UpstreamEndpoint endpoint, Limits limits) {
         super(loop, endpoint, limits);
+        this.idleTime = limits.counts().idleTime;
+        this.shortIdleTime = new ShortIdleTimeProbe(loop, idleTime);
     }
 
     @Override
@@ -58,16 +71,51 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
             sessionIdle = false;
             return session;
         }
-        var connection = idle.pollLast();
-        while (connection != null && !connection.channel().isActive()) {
-            connection = idle.pollLast();
+        long now = loop.clock.nanos();
+        for (var connection = idle.pollLast(); connection != null; connection = idle.pollLast()) {
+            long idleNanos = now - connection.idleSinceNanos;
+            if (idleNanos < reusableNanos(connection) && connection.channel().isActive()) {
+                connection.idleBeforeRequestNanos = idleNanos;
+                return connection;
+            }
+            retire(connection);
         }
-        return connection;
+        return null;
+    }
+
+    /// For how long a request on the idle `connection` is sure to reach the Director before its close.
+    private long reusableNanos(Http1UpstreamHandler connection) {
+        long nanos = Math.max(limits.idleTimeout().toNanos(), keepAlive.safeNanos());
+        long announced = connection.announcedIdleNanos;
+        if (announced != KeepAliveField.NONE) {
+            long margin = Math.min(announced / 2, ANNOUNCED_MARGIN_NANOS);
+            nanos = Math.min(nanos, announced - margin - connection.connectNanos);
+        }
+        long observed = idleTime.nanos();
+        if (observed != ObservedIdleTime.UNKNOWN) {
+            nanos = Math.min(nanos, Math.max(observed / 2 - connection.connectNanos, OBSERVED_REUSE_NANOS_MIN));
+        }
+        return nanos;
+    }
+
+    /// Closes a connection that has been idle for too long, or leaves it to a probe.
+    private void retire(Http1UpstreamHandler expired) {
+        // Servers have another timeout for a connection's first request.
+        boolean showsIdleTime = expired.hadRequest() && expired.channel().isActive();
+        if (showsIdleTime && shortIdleTime.tryWatch(expired.channel(), expired.idleSinceNanos)) {
+            return;
+        }
+        if (showsIdleTime && idle.size() + 1 >= PROBED_FROM && idleTime.nanos() == ObservedIdleTime.UNKNOWN) {
+            keepAlive.retire(expired.channel(), expired.idleSinceNanos);
+        } else {
+            expired.channel().close();
+        }
     }
 
     private void open(Duration timeout, ConnectCallback callback) {
         addOpen(1);
         var connection = new Http1UpstreamHandler(loop, this);
+        long startNanos = loop.clock.nanos();
         endpoint.open(connection, UpstreamEndpoint.HTTP1, timeout, failure -> {
             if (failure != null) {
                 addOpen(-1);
@@ -75,6 +123,7 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
                 callback.onConnectFailure(failure);
                 return;
             }
+            connection.connectNanos = loop.clock.nanos() - startNanos;
             if (isReserved() && session == null) {
                 session = connection;
                 sessionIdle = false;
@@ -89,6 +138,9 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
                 }
                 if (idle.remove(connection)) {
                     keepAlive.forget();
+                    if (connection.hadRequest()) {
+                        idleTime.recordClose(loop.clock.nanos() - connection.idleSinceNanos);
+                    }
                 }
             });
             callback.onConnected(connection);
@@ -116,6 +168,14 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
         }
     }
 
+    /// Called when the Director has ended a reused connection without a byte of a response. Its close may have crossed
+    /// the request, and senders that always pause equally long would let the gateway see no other close.
+    void onClosedUnanswered(Http1UpstreamHandler connection) {
+        if (!isReserved()) {
+            idleTime.recordClose(connection.idleBeforeRequestNanos);
+        }
+    }
+
     /// Takes back a connection, or closes it.
     ///
     /// @param reusable whether another exchange may use it
@@ -140,17 +200,15 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
     public void closeExpired() {
         long now = loop.ticker.nanos();
         keepAlive.check(now);
-        while (!idle.isEmpty()
-                && hasExpired(idle.getFirst().idleSinceNanos)
-                && (idle.size() > KEPT_LONGER_MAX || now - idle.getFirst().idleSinceNanos >= keepAlive.safeNanos())) {
-            var expired = idle.removeFirst();
-            // Servers have another timeout for a connection's first request.
-            if (expired.hadRequest() && idle.size() + 1 >= PROBED_FROM) {
-                keepAlive.retire(expired.channel(), expired.idleSinceNanos);
-            } else {
-                expired.channel().close();
-            }
+        shortIdleTime.check(now);
+        while (!idle.isEmpty() && isDue(idle.getFirst(), now)) {
+            retire(idle.removeFirst());
         }
+    }
+
+    private boolean isDue(Http1UpstreamHandler oldest, long nowNanos) {
+        return nowNanos - oldest.idleSinceNanos >= reusableNanos(oldest)
+                || idle.size() > KEPT_LONGER_MAX && hasExpired(oldest.idleSinceNanos);
     }
 
     @Override
@@ -160,6 +218,7 @@ public final class Http1ConnectionPool extends UpstreamConnectionPool {
             session.channel().close();
         }
         keepAlive.forget();
+        shortIdleTime.close();
         while (!idle.isEmpty()) {
             idle.removeFirst().channel().close();
         }

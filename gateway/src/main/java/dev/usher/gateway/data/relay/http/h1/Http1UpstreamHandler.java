@@ -66,6 +66,15 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
     /// Since when the connection has been idle in its pool.
     long idleSinceNanos;
 
+    /// How long it had been idle when its current exchange took it.
+    long idleBeforeRequestNanos;
+
+    /// How long it took to open, which is at least one round trip.
+    long connectNanos;
+
+    /// The idle time that the Director has last announced on it, or [KeepAliveField#NONE].
+    long announcedIdleNanos = KeepAliveField.NONE;
+
     Http1UpstreamHandler(HttpEventLoopState loop, Http1ConnectionPool pool) {
         this.loop = loop;
         this.pool = pool;
@@ -276,6 +285,10 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
                 || newBody.endsWithConnection()
                 || exchange.headRequest && !pool.isReserved()
                 || withoutBody && (head.chunked || head.contentLength > 0);
+        long announced = KeepAliveField.timeoutNanos(head);
+        if (announced != KeepAliveField.NONE) {
+            announcedIdleNanos = announced;
+        }
         if (closeAfterResponse) {
             pool.onLastResponse(this);
         }
@@ -377,6 +390,9 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
             current.client().end(NO_TRAILER);
             current.onResponseEnd();
         } else if (reused && body == null && partialHead.isEmpty() && failure == null) {
+            if (!unacknowledged) {
+                pool.onClosedUnanswered(this);
+            }
             current.onResponseFailure(ResponseFailure.STALE_CONNECTION, reason);
         } else {
             current.onResponseFailure(

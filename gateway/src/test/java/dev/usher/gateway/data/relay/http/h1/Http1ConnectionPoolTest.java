@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How long idle connections stay, with a Director that closes none by itself.
+/// How long idle connections stay, and how long they are reused.
 class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback {
 
     private static final int CONNECTIONS_MAX = 70;
@@ -92,6 +92,81 @@ class Http1ConnectionPoolTest implements UpstreamConnectionPool.ConnectCallback 
         pass(4);
 
         assertThat(use(CONNECTIONS_MAX)).hasSize(CONNECTIONS_MAX);
+    }
+
+    @Test
+    void afterACloseOthersAreReusedForHalfOfItsIdleTime() {
+        closeAfter(2_000);
+
+        assertThat(isReusedAfter(999)).isTrue();
+        assertThat(isReusedAfter(1_000)).isFalse();
+    }
+
+    @Test
+    void aLaterCloseOfTheSameDirectorDoesNotLengthenTheTime() {
+        closeAfter(2_000);
+        closeAfter(2_900);
+
+        assertThat(isReusedAfter(1_000)).isFalse();
+    }
+
+    @Test
+    void aShortTimeIsNotForgottenWhileTheDirectorKeepsToIt() {
+        for (int i = 0; i < 100; i++) {
+            closeAfter(2_000);
+            pass(60);
+        }
+
+        assertThat(isReusedAfter(1_000)).isFalse();
+    }
+
+    @Test
+    void aRestartShortensTheTimeOnlyUntilAConnectionHasStayedOpen() {
+        use(20).forEach(Channel::close);
+        assertThat(isReusedAfter(10)).isTrue();
+        assertThat(isReusedAfter(500)).isFalse();
+
+        pass(7);
+
+        assertThat(pool.connections()).isZero();
+        assertThat(isReusedAfter(3_900)).isTrue();
+    }
+
+    @Test
+    void afterARestartADirectorWithAShortTimeGetsThatTimeAgain() {
+        use(20).forEach(Channel::close);
+
+        for (int i = 0; i < 4; i++) {
+            closeAfter(2_000);
+        }
+
+        assertThat(isReusedAfter(999)).isTrue();
+        assertThat(isReusedAfter(1_000)).isFalse();
+    }
+
+    @Test
+    void aCloseThatCrossesARequestShowsTheTimeToo() {
+        assertThat(isReusedAfter(1_980)).isTrue();
+
+        pool.onClosedUnanswered(taken.getFirst());
+
+        assertThat(isReusedAfter(1_000)).isFalse();
+    }
+
+    /// The Director closes one connection when that has been idle for so long.
+    private void closeAfter(int millis) {
+        var connection = use(1).getFirst();
+        for (int passed = 0; passed < millis; passed += 100) {
+            ticker.advance(Duration.ofMillis(100));
+            pool.closeExpired();
+        }
+        connection.close();
+    }
+
+    private boolean isReusedAfter(int millis) {
+        var first = use(1);
+        ticker.advance(Duration.ofMillis(millis));
+        return use(1).equals(first);
     }
 
     private List<Channel> use(int count) {
