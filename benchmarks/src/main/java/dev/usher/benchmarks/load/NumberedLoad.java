@@ -49,6 +49,12 @@ public final class NumberedLoad {
         senders.add(Thread.startVirtualThread(() -> sendRequests(schedule)));
     }
 
+    /// Sends ten POSTs at once, and pauses after their responses: three times for 3 s, and then for 1.94 to 1.99 s.
+    public void startFlushes(Duration duration) {
+        var endNanos = Ticker.system().nanos() + duration.toNanos();
+        senders.add(Thread.startVirtualThread(() -> sendFlushes(endNanos)));
+    }
+
     /// Sends syslog by TCP. Like `loggen`, a Device notices a closed connection when a write fails, and connects again.
     public void startSyslog(Duration duration) {
         for (var device = 0; device < DEVICES; device++) {
@@ -86,6 +92,22 @@ public final class NumberedLoad {
                 var sequence = next.getAndIncrement();
                 requests.execute(() -> post(client, sequence));
             }
+        }
+    }
+
+    private void sendFlushes(long endNanos) {
+        try (var client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            for (var flush = 0; endNanos - Ticker.system().nanos() > 0; flush++) {
+                try (var requests = Executors.newVirtualThreadPerTaskExecutor()) {
+                    for (var agent = 0; agent < 10; agent++) {
+                        requests.execute(() -> post(client, next.getAndIncrement()));
+                    }
+                }
+                Thread.sleep(Duration.ofMillis(flush < 3 ? 3_000 : 1_940 + flush % 6 * 10));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -20,6 +20,9 @@ enum BadDay {
     /// HAProxy needs 6 s to notice, and the last request takes another second.
     STOP_FAILING_CHECK("One Director fails its check, finishes its requests, and ends after %d s", 8),
     KILLED("One Director is killed", 3),
+    SHORT_IDLE("All Directors close idle connections after 2 s, for %d s", 30),
+    /// Late, because the firewall never remembers them.
+    FORGOTTEN("A firewall forgets the connections to one Director, and senders go on for %d s", 35),
     /// Last, because the Directors do not move back.
     ADDRESS_CHANGED("All addresses change, and the old ones end after %d s", 2);
 

@@ -108,8 +108,12 @@ final class BadDayProxy implements AutoCloseable {
         };
     }
 
-    void startLoad(Duration duration) {
-        http.startHttp(duration);
+    void startLoad(BadDay day, Duration duration) {
+        if (day == BadDay.SHORT_IDLE) {
+            http.startFlushes(duration);
+        } else {
+            http.startHttp(duration);
+        }
         syslog.startSyslog(duration);
     }
 

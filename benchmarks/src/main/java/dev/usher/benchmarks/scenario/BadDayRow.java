@@ -6,7 +6,8 @@ import dev.usher.benchmarks.load.NumberedLoad;
 /// The counts of both proxies for one fault and one kind of traffic, and their comparison. *Immutable.*
 record BadDayRow(BadDay day, Traffic traffic, MessageCounts usher, MessageCounts haproxy) {
 
-    /// Chance decides how many of these a Director holds when it is killed, and no proxy may repeat them.
+    /// Chance decides how many of these a Director holds when it is killed or its connections are forgotten, and no
+    /// proxy may repeat them.
     static final int REQUESTS_IN_FLIGHT = (int)
             TroubledDirector.WORK.multipliedBy(NumberedLoad.REQUESTS_PER_SECOND).toSeconds();
 
@@ -38,7 +39,8 @@ record BadDayRow(BadDay day, Traffic traffic, MessageCounts usher, MessageCounts
 
     /// A loss is worse than a failure, which the sender knows of. Only fewer losses excuse more duplicates.
     Rating rating() {
-        var chance = day == BadDay.KILLED && traffic == Traffic.HTTP ? REQUESTS_IN_FLIGHT : 0;
+        var chance =
+                (day == BadDay.KILLED || day == BadDay.FORGOTTEN) && traffic == Traffic.HTTP ? REQUESTS_IN_FLIGHT : 0;
         var moreLost = usher.lost() - haproxy.lost();
         var moreFailedOrLost = usher.failed() - haproxy.failed() + moreLost;
         var moreDuplicated = usher.duplicated() - haproxy.duplicated();

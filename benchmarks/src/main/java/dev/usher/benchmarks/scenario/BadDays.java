@@ -128,8 +128,8 @@ public final class BadDays {
                         day, traffic, Range.startOf(usher.load(traffic)), Range.startOf(haproxy.load(traffic))))
                 .toList();
         var duration = LOAD_BEFORE.plus(day.duration).plus(LOAD_AFTER);
-        usher.startLoad(duration);
-        haproxy.startLoad(duration);
+        usher.startLoad(day, duration);
+        haproxy.startLoad(day, duration);
         Thread.sleep(LOAD_BEFORE);
         cause(day, replaced);
         usher.awaitLoad();
@@ -159,6 +159,10 @@ public final class BadDays {
             case STOP_CLOSING_PORT -> stopGracefully(day.duration, Trouble.CLOSED_PORT);
             case STOP_FAILING_CHECK -> stopGracefully(day.duration, Trouble.FAILING_CHECK);
             case KILLED -> directors.process(ENDING_DIRECTOR).signal("KILL");
+            case SHORT_IDLE ->
+                new ConnectionTrouble(directors)
+                        .closeIdleConnections(day.duration.plus(LOAD_AFTER).plusSeconds(1));
+            case FORGOTTEN -> new ConnectionTrouble(directors).forgetConnections();
             case ADDRESS_CHANGED -> {
                 directors.publishAddresses();
                 Thread.sleep(day.duration);

@@ -127,7 +127,7 @@ final class NamedDirectors implements AutoCloseable {
         }
     }
 
-    private void firewall(String commands) throws IOException, InterruptedException {
+    void firewall(String commands) throws IOException, InterruptedException {
         try (var nft = ChildProcess.start(folder, "nft", ChildProcess.ANY_CORE, List.of("nft", commands))) {
             nft.output();
         }
@@ -138,7 +138,7 @@ final class NamedDirectors implements AutoCloseable {
         return Files.write(folder.resolve("hosts"), lines.toList());
     }
 
-    private String address(int index) {
+    String address(int index) {
         return "127.0." + subnet + "." + (index + 1);
     }
 
