@@ -107,6 +107,8 @@ final class FieldActions {
                     restarts.runRollout(gatewayThat(!withAddress));
                 }
             }
+            case CONNECTIONS_FORGOTTEN -> FieldConnectionFaults.forget(installation.network, some, millis, history);
+            case SHORT_IDLE_TIME -> impair(some, kind, 0, millis);
             case DRAIN -> drain(one.getFirst().name, millis);
             case GOOD_ROLLOUT -> rollOut(kind, Defect.NONE);
             case BAD_ROLLOUT -> rollOut(kind, pick(random, List.copyOf(EnumSet.complementOf(EnumSet.of(Defect.NONE)))));

@@ -41,6 +41,7 @@ final class FieldCollector {
     private final int limitStatus;
     private final Map<String, FieldRequestLimit> limitsByClient = new HashMap<>();
     private final Set<HttpConnection> http2Connections = new HashSet<>();
+    private final FieldIdleConnections idleConnections = new FieldIdleConnections();
     private JsonObject faults = new JsonObject();
     private String stop = "";
     private int inFlight;
@@ -84,6 +85,7 @@ final class FieldCollector {
         vertx.setTimer(TICK_MILLIS, _ -> tick(folder));
         faults = vertx.fileSystem().readFileBlocking(folder + "/faults").toJsonObject();
         stop = vertx.fileSystem().readFileBlocking(folder + "/stop").toString();
+        idleConnections.tick(TICK_MILLIS, stop.isEmpty() && faults.containsKey(Kind.SHORT_IDLE_TIME.name()));
         if (stop.isEmpty()) {
             return;
         }
@@ -104,11 +106,13 @@ final class FieldCollector {
 
     private void onWebSocket(ServerWebSocket socket) {
         inFlight++;
+        idleConnections.onUse(socket.remoteAddress());
         socket.textMessageHandler(text -> print("stored", List.of(text))).closeHandler(_ -> inFlight--);
     }
 
     private void onRequest(HttpServerRequest request) {
         closeConnectionWithPort(request);
+        idleConnections.onRequest(request);
         if ("/health".equals(request.path())) {
             request.response()
                     .setStatusCode(defect == Defect.FAILS_CHECK || stopsBy(Kind.STOP_FAILING_CHECK) ? 503 : 200)

@@ -18,6 +18,8 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         /// A graceful stop: the collector answers its check with 503, and finishes what it has.
         STOP_FAILING_CHECK(0, 1),
         LINES_REFUSED(80, 150),
+        CONNECTIONS_FORGOTTEN(70, 100),
+        SHORT_IDLE_TIME(40, 120),
         DRAIN(10, 60),
         GOOD_ROLLOUT(0, 1),
         BAD_ROLLOUT(0, 1),

@@ -3,6 +3,7 @@ package dev.usher.gateway.estate.net.field;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.ADDRESS_MOVE;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.BAD_ROLLOUT;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.BAD_VERSION;
+import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.CONNECTIONS_FORGOTTEN;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_DIES;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_FULL;
 import static dev.usher.gateway.estate.net.field.FieldEvent.Kind.DIRECTOR_HANGS;
@@ -58,6 +59,7 @@ final class FieldExcuses {
         DIRECTOR_HANGS,
         DIRECTOR_FULL,
         BAD_VERSION,
+        CONNECTIONS_FORGOTTEN,
         GATEWAY_CUT_OFF,
         STOP_CLOSING_PORTS,
         STOP_FAILING_CHECK
@@ -94,6 +96,7 @@ final class FieldExcuses {
             return Optional.empty();
         }
         return endOfDirector(from, to)
+                .or(() -> FieldConnectionFaults.firstIdleClose(history, from, to))
                 .or(() -> outage(from - RECOVERY, to).filter(_ -> !wasAtRestartingDirector(message, attempt)));
     }
 
@@ -118,7 +121,8 @@ final class FieldExcuses {
     private Optional<FieldEvent> endOfDirector(long from, long to) {
         return history.during(from, to, DIRECTOR_DIES, DIRECTOR_HANGS, GATEWAY_CUT_OFF)
                 .filter(this::hasTraffic)
-                .findFirst();
+                .findFirst()
+                .or(() -> FieldConnectionFaults.forgotten(history, from, to));
     }
 
     /// "No Director is healthy." A rollout accounts for one Director.
