@@ -81,7 +81,8 @@ record FindingPrinter(boolean severalGateways, boolean whole) {
     }
 
     private static String quote(JsonObject subject) {
-        return "%s said: \"%s\"".formatted(subject.getValue("director"), subject.getValue("quote"));
+        return "%s said: \"%s\""
+                .formatted(Objects.toString(subject.getValue("director"), "A Director"), subject.getValue("quote"));
     }
 
     /// @param group the findings of one cause; the first is the most urgent

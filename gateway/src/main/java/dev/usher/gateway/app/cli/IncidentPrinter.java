@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ final class IncidentPrinter {
                 ? incident.getString("director")
                 : "%s said%s: \"%s\""
                         .formatted(
-                                incident.getValue("director"),
+                                Objects.toString(incident.getValue("director"), "A Director"),
                                 several ? " to one of the senders" : "",
                                 incident.getValue("quote"));
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,20 @@ public record ListenerFigures(
             var changed = new HashMap<Trouble, Trouble.Occurrences>();
             troubles.forEach(
                     (each, occurrences) -> changed.merge(change.apply(each), occurrences, Trouble.Occurrences::plus));
+            return with(changed);
+        }
+
+        /// Marks the refusals by the Directors of each cluster that is full.
+        public Step withFullClusters(Predicate<ClusterName> isFull) {
+            var marked = new HashMap<>(troubles);
+            marked.replaceAll((each, occurrences) ->
+                    each.isAnswerOfFullDirector() && each.cluster() != null && isFull.test(each.cluster())
+                            ? occurrences.inFullCluster()
+                            : occurrences);
+            return with(marked);
+        }
+
+        private Step with(Map<Trouble, Trouble.Occurrences> changed) {
             return new Step(
                     seconds,
                     flow,

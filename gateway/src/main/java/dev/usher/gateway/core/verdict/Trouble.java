@@ -1,5 +1,6 @@
 package dev.usher.gateway.core.verdict;
 
+import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.model.ClusterName;
@@ -7,6 +8,7 @@ import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +71,10 @@ public record Trouble(
     /// Set aside, and then deleted for their room without a last try.
     public static final String EVICTED = "evicted";
 
+    /// The answers with which collectors say that they have no room.
+    private static final Set<String> NO_ROOM_CODES =
+            Set.of(STATUS + 429, STATUS + 503, STATUS + GrpcStatus.UNAVAILABLE, STATUS + GrpcStatus.RESOURCE_EXHAUSTED);
+
     /// How often a trouble occurred.
     ///
     /// @param known the part that concerned senders which were served or admitted, or have shown a token
@@ -76,13 +82,15 @@ public record Trouble(
     /// @param director the last one that was at fault
     /// @param senders those that it concerned most, with amounts that are too low if there were many
     /// @param quote the words of a Director's answer
+    /// @param clusterFull whether all Directors of its cluster were full when it last occurred
     public record Occurrences(
             long all,
             long known,
             @Nullable IpAddress sender,
             @Nullable DirectorName director,
             Map<IpAddress, Long> senders,
-            @Nullable String quote) {
+            @Nullable String quote,
+            boolean clusterFull) {
         public static final Occurrences NONE = new Occurrences(0, 0, null);
 
         private static final int SENDERS_MAX = 32;
@@ -95,6 +103,16 @@ public record Trouble(
                                     .reversed())
                             .limit(SENDERS_MAX)
                             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+
+        public Occurrences(
+                long all,
+                long known,
+                @Nullable IpAddress sender,
+                @Nullable DirectorName director,
+                Map<IpAddress, Long> senders,
+                @Nullable String quote) {
+            this(all, known, sender, director, senders, quote, false);
         }
 
         public Occurrences(long all, long known, @Nullable IpAddress sender) {
@@ -113,13 +131,22 @@ public record Trouble(
                     keeps ? sender : later.sender,
                     blamed.director,
                     both,
-                    blamed.quote);
+                    blamed.quote,
+                    later.all > 0 ? later.clusterFull : clusterFull);
+        }
+
+        Occurrences inFullCluster() {
+            return new Occurrences(all, known, sender, director, senders, quote, true);
         }
     }
 
     public static Trouble of(boolean lost, String code, TrafficUnit unit, @Nullable RoutedExchange routed) {
         return new Trouble(
                 lost, code, unit, routed == null ? null : routed.cluster().name());
+    }
+
+    boolean isAnswerOfFullDirector() {
+        return NO_ROOM_CODES.contains(code);
     }
 
     boolean setsAside() {

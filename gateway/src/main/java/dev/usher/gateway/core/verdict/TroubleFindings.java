@@ -2,12 +2,14 @@ package dev.usher.gateway.core.verdict;
 
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.verdict.Trouble.Occurrences;
 import dev.usher.gateway.core.verdict.TroubleWords.Nature;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which losses and refusals of one listener are findings, and which are the noise of strangers.
 ///
@@ -128,12 +130,13 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 : "%s %s a second (%s in the last minute)"
                         .formatted(verbs.getFirst(), trouble.unit().of(rate), FigureFormat.number((double) total));
         var sender = listener.repeats(trouble) ? course(trouble).blamedDevice() : minute.sender();
+        var director = minute.clusterFull() ? null : minute.director();
         var subject = new Finding.Subject(
                 listener.name(),
                 clusters(trouble),
                 trouble.publicCode(),
                 sender == null ? null : sender.toString(),
-                minute.director());
+                director);
         return new Finding(
                 state(trouble),
                 severity(trouble, words.nature(), now, ended),
@@ -141,7 +144,7 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
                 new Finding.Words(
                         words.cause(listener.name(), ended),
                         effect,
-                        nextStep(words, minute, ended && !trouble.setsAside())),
+                        nextStep(words, director, ended && !trouble.setsAside())),
                 rate,
                 trouble.unit(),
                 null,
@@ -149,6 +152,9 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
     }
 
     private TroubleWords words(Trouble trouble) {
+        if (inMinute(trouble).clusterFull()) {
+            return TroubleWords.ofFullCluster(trouble);
+        }
         if (listener.repeats(trouble) && course(trouble).blamedDevice() != null) {
             return TroubleWords.ofOneDevice(trouble);
         }
@@ -165,8 +171,8 @@ record TroubleFindings(ListenerFigures listener, List<ClusterName> suspects, Adv
         return listener.repeats(trouble) ? Finding.State.HOLDING : Finding.State.REFUSING;
     }
 
-    private String nextStep(TroubleWords words, Occurrences minute, boolean ended) {
-        var director = minute.director() == null ? "" : "The last one was " + minute.director() + ". ";
+    private String nextStep(TroubleWords words, @Nullable DirectorName blamed, boolean ended) {
+        var director = blamed == null ? "" : "The last one was " + blamed + ". ";
         var open = advice.of(words.nextStep(), words.remedies());
         return (director + (ended && !open.isEmpty() ? "If it happens again: " : "") + open).strip();
     }

@@ -80,6 +80,16 @@ public record TroubleWords(Nature nature, String template, String nextStep, List
                         + " Check what the Device sends, and its limits at the Directors.");
     }
 
+    /// For the refusals of a cluster whose Directors all accept a part of their requests.
+    static TroubleWords ofFullCluster(Trouble trouble) {
+        var words = of(trouble);
+        return new TroubleWords(
+                words.nature,
+                trouble.cluster() + " {is|was} full, and " + words.template,
+                "All its Directors refuse a part of their requests. Add Directors, raise their limits,"
+                        + " check what they write to, or find a flood with usher top.");
+    }
+
     static TroubleWords of(Trouble trouble) {
         var code = trouble.code();
         if (trouble.setsAside()) {

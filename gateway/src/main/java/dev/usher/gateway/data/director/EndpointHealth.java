@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class EndpointHealth {
     private static final int RATE_RESPONSES = 16;
 
     public final ExportHistory exports = new ExportHistory();
+    public final RecentRefusals refusals = new RecentRefusals();
 
     private final DirectorRuntimeState director;
     private final Address address;
@@ -71,6 +73,9 @@ public final class EndpointHealth {
 
     /// Set by [ListenerLoopGuard] only; null if its port is that of no listener.
     volatile @Nullable Supplier<@Nullable String> loopCheck;
+
+    /// Set by [EndpointOutlierDetector] only; see [#peersAreFull].
+    volatile @Nullable LongPredicate peersAreFull;
 
     /// Address of a service.
     ///
@@ -169,6 +174,12 @@ public final class EndpointHealth {
     /// Null while it is not ejected.
     public @Nullable Ejection ejection() {
         return ejection.get();
+    }
+
+    /// Says for a time whether the other endpoints are full, so that the current ejection only wastes capacity. Null
+    /// unless the endpoint was ejected for failed requests while it still accepted others.
+    public @Nullable LongPredicate peersAreFull() {
+        return peersAreFull;
     }
 
     public void countInFlight(int change) {
@@ -297,6 +308,7 @@ public final class EndpointHealth {
                 && ejection.compareAndSet(expected, next);
         if (ejected) {
             ejectedUntilNanos = next.sinceNanos;
+            peersAreFull = null;
         }
         return ejected;
     }
@@ -318,12 +330,18 @@ public final class EndpointHealth {
     /// @param ended the ejection to end; a newer one stays
     /// @return whether it ended
     public boolean endEjection(Ejection ended) {
-        return ejection.compareAndSet(ended, null);
+        boolean hasEnded = ejection.compareAndSet(ended, null);
+        if (hasEnded) {
+            peersAreFull = null;
+        }
+        return hasEnded;
     }
 
     /// Ends the ejection and forgets all failures, as health checks decide from now on.
     public void reset() {
         ejection.set(null);
+        peersAreFull = null;
+        refusals.forget();
         refusalRate.set(0);
         failuresInARow.set(0);
     }

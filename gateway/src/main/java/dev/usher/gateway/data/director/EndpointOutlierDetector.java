@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// Some requests make every Director fail that gets them. So endpoints that fail requests are ejected only
 /// after several failures in a row, only up to a third of them unless the others succeed with the same
 /// traffic, and the last one never. Endpoints that accept no connection are left out however many they are.
-/// *Confined to one event loop.*
+///
+/// An endpoint that still accepts requests while the others refuse too is full and not broken, so it is not ejected.
+/// *Confined to one event loop,* except for the methods that only read.
 public final class EndpointOutlierDetector {
 
     public final PeerComparison peers;
@@ -82,9 +84,57 @@ public final class EndpointOutlierDetector {
         if (count == 1) {
             startComparison(endpoint, nowNanos);
         }
-        return count >= cluster.cluster().balancing().circuitBreaker().failures()
-                && mayEject(endpoint, nowNanos)
+        if (count < cluster.cluster().balancing().circuitBreaker().failures()) {
+            return false;
+        }
+        boolean stillAccepts = endpoint.refusals.accepts(nowNanos);
+        if (stillAccepts && arePeersFull(endpoint, nowNanos)) {
+            return false;
+        }
+        boolean ejected = mayEject(endpoint, nowNanos)
                 && endpoint.ejectFailing(reason + ", " + count + " times in a row", nowNanos);
+        if (ejected && stillAccepts) {
+            endpoint.peersAreFull = laterNanos -> arePeersFull(endpoint, laterNanos);
+        }
+        return ejected;
+    }
+
+    /// Whether another endpoint refuses requests, and none accepts all that it gets. An endpoint without recent
+    /// answers, such as a standby, counts for neither.
+    private boolean arePeersFull(EndpointHealth endpoint, long nowNanos) {
+        boolean someRefuse = false;
+        for (long bits = serving() & ~bitOf(endpoint); bits != 0; bits &= bits - 1) {
+            var peer = endpoint(Long.numberOfTrailingZeros(bits)).refusals;
+            if (peer.refuses(nowNanos)) {
+                someRefuse = true;
+            } else if (peer.accepts(nowNanos)) {
+                return false;
+            }
+        }
+        return someRefuse;
+    }
+
+    /// Whether the service as a whole is full: each endpoint with recent answers both accepts and refuses requests.
+    public boolean isFull(long nowNanos) {
+        boolean keepsAccepting = false;
+        for (long bits = serving(); bits != 0; bits &= bits - 1) {
+            var refusals = endpoint(Long.numberOfTrailingZeros(bits)).refusals;
+            if (refusals.accepts(nowNanos) != refusals.refuses(nowNanos)) {
+                return false;
+            }
+            keepsAccepting |= refusals.acceptsBetweenRefusals(nowNanos);
+        }
+        return keepsAccepting;
+    }
+
+    /// The endpoints that may be picked and are not ejected, as a bit set of their indexes.
+    private long serving() {
+        long serving = 0;
+        for (long bits = cluster.candidates(); bits != 0; bits &= bits - 1) {
+            var endpoint = endpoints[Long.numberOfTrailingZeros(bits)];
+            serving |= endpoint != null && endpoint.ejection() == null ? Long.lowestOneBit(bits) : 0;
+        }
+        return serving;
     }
 
     /// Compares the results of the other endpoints with this one's from now on.

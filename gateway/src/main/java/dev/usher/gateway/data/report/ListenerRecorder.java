@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,12 @@ final class ListenerRecorder {
         clusters = routes.stream().map(RoutingRule::cluster).distinct().toList();
     }
 
-    ListenerFigures endStep(long millis, long epochMillis, @Nullable SpoolBacklog spool, boolean shortOfMemory) {
+    ListenerFigures endStep(
+            long millis,
+            long epochMillis,
+            @Nullable SpoolBacklog spool,
+            boolean shortOfMemory,
+            Predicate<ClusterName> isFull) {
         histories.values().forEach(FlowHistory::followClock);
         stepsSinceNul++;
         long kernelDrops = meters.kernelDrops();
@@ -80,6 +86,8 @@ final class ListenerRecorder {
             var step = stepOf(counted, millis / 1000.0, spool);
             step = clusters.size() == 1 ? step.blaming(clusters.getFirst()) : step;
             step = shortOfMemory ? step.withTroubles(Trouble::whileShortOfMemory) : step;
+            // Exports of messages are also refused for their content, and have findings that tell the two apart.
+            step = unit == TrafficUnit.MESSAGES ? step : step.withFullClusters(isFull);
             record(step, counted.tally(), millis, epochMillis);
             // Something may have been counted since the first look.
             empty &= counted.tally().isEmpty() && step.flow().equals(ListenerFlow.IDLE);

@@ -20,6 +20,7 @@ import dev.usher.gateway.core.verdict.SilentSender;
 import dev.usher.gateway.core.verdict.TrafficVerdict;
 import dev.usher.gateway.core.verdict.UnusualClose;
 import dev.usher.gateway.data.director.CloseJudge;
+import dev.usher.gateway.data.director.ClusterRotationReader;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.data.director.FallbackSwitch;
 import dev.usher.gateway.data.loop.BufferMemoryMonitor;
@@ -165,7 +166,8 @@ public final class OverviewRecorder implements GatewayOverview {
         var figures = new ArrayList<ListenerFigures>();
         boolean idle = true;
         for (var each : recorders.entrySet()) {
-            var next = each.getValue().endStep(millis, epochMillis, backlogs.get(each.getKey()), shortOfMemory);
+            var next = each.getValue()
+                    .endStep(millis, epochMillis, backlogs.get(each.getKey()), shortOfMemory, this::isFull);
             idle &= each.getValue().isIdle();
             if (listening.containsKey(next.name()) || hasTrouble(next)) {
                 figures.add(next);
@@ -175,6 +177,16 @@ public final class OverviewRecorder implements GatewayOverview {
         measuredEpochMillis = epochMillis;
         listeners = List.copyOf(figures);
         return idle;
+    }
+
+    /// Whether all Directors of the cluster are full, for at least one of its services.
+    private boolean isFull(ClusterName name) {
+        var cluster = shared.snapshots().current().cluster(name);
+        long nowNanos = shared.ticker().nanos();
+        return cluster != null
+                && new ClusterRotationReader(cluster, shared.directorStates(), nowNanos)
+                        .services().values().stream()
+                                .anyMatch(service -> service.endpoints().isFull(nowNanos));
     }
 
     private static boolean hasTrouble(ListenerFigures listener) {

@@ -72,9 +72,8 @@ final class VerdictLog {
 
     private static String quoted(Finding finding) {
         var quote = finding.circumstances().quote();
-        return quote == null
-                ? finding.text()
-                : finding.text() + ", and " + finding.subject().director() + " said: \"" + quote + "\"";
+        var director = Objects.toString(finding.subject().director(), "a Director");
+        return quote == null ? finding.text() : finding.text() + ", and " + director + " said: \"" + quote + "\"";
     }
 
     private void logNewNotes(List<Finding> findings) {

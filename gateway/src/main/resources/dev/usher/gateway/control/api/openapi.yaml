@@ -2844,7 +2844,7 @@ components:
         director: {type: [string, "null"]}
         ended: {type: boolean, description: "It happened in the last minute, and has stopped"}
         effect_of: {type: [string, "null"], description: "The `cause` of the finding that explains this one"}
-        quote: {type: [string, "null"], description: "Up to 200 characters of an answer of `director`; untrusted text"}
+        quote: {type: [string, "null"], description: "Up to 200 characters of an answer of `director`, or of any Director of a full cluster; untrusted text"}
         gateways: {type: array, items: {type: string}, description: "Those that find it; the figures of a problem are those of the first"}
     OverviewListener:
       type: object
@@ -2958,7 +2958,7 @@ components:
         listener: {type: [string, "null"], description: Null for an unclean end unless exactly one listener had messages in memory}
         clusters: {type: array, items: {type: string}}
         director: {type: [string, "null"], description: One that was at fault}
-        quote: {type: [string, "null"], description: The words of that Director}
+        quote: {type: [string, "null"], description: "The words of that Director, or of any Director of a full cluster"}
         code: {type: [string, "null"], description: "As the code of a finding, for a loss or refusal"}
         cause: {type: string}
         effect: {type: string, description: The amount in words}

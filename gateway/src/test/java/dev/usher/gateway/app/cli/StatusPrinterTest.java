@@ -9,6 +9,7 @@ import dev.usher.gateway.control.report.LocalGateway;
 import dev.usher.gateway.control.report.OverviewSum;
 import dev.usher.gateway.control.report.SenderSum;
 import dev.usher.gateway.control.store.GatewayInstance;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.DirectorName;
 import dev.usher.gateway.core.model.ListenerName;
 import dev.usher.gateway.core.status.SpoolBacklog;
@@ -140,6 +141,19 @@ class StatusPrinterTest {
                 new SampleFigures().fails(lost("status_400"), answers, 0, 1).build());
 
         assertThat(status(overview)).contains("a said: \"100%s {too|old}\\u000a\"");
+    }
+
+    @Test
+    void aFullClusterIsQuotedWithoutADirectorsName() {
+        var answers = new Trouble.Occurrences(40, 40, null, new DirectorName("a"), Map.of(), "queue is full", true);
+        var refused = new Trouble(false, "status_503", TrafficUnit.REQUESTS, new ClusterName("west"));
+        var overview = new FixedOverview();
+        overview.listeners =
+                List.of(new SampleFigures().fails(refused, answers, 10, 1).build());
+
+        assertThat(status(overview))
+                .contains("is full, and Directors of", "A Director said: \"queue is full\"")
+                .doesNotContain("The last one");
     }
 
     @Test

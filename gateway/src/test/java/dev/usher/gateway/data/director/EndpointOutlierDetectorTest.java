@@ -3,10 +3,12 @@ package dev.usher.gateway.data.director;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.config.cluster.BalancingPolicy;
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.core.snapshot.Director.Eligibility;
 import dev.usher.gateway.data.director.DirectorRuntimeState.HealthStatus;
 import dev.usher.gateway.testkit.SampleClusters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,6 +120,89 @@ class EndpointOutlierDetectorTest {
 
         assertThat(fail(endpoints, 0, 5)).isEqualTo(1);
         assertThat(fail(endpoints, 1, 5)).as("the only one that takes requests").isZero();
+    }
+
+    @Test
+    void aDirectorThatStillAcceptsIsNotEjectedWhileAllPeersRefuseToo() {
+        var endpoints = endpoints(3);
+        answer(endpoints, 1, "+----+----+");
+        answer(endpoints, 2, "+----+----+");
+
+        assertThat(answer(endpoints, 0, "+" + "-".repeat(100) + "+")).isZero();
+        assertThat(endpoints.isFull(now)).isTrue();
+    }
+
+    @Test
+    void aPeerWithoutTrafficDoesNotCountAsHavingRoom() {
+        var endpoints = endpoints(3);
+        answer(endpoints, 1, "+----+----+");
+
+        assertThat(answer(endpoints, 0, "+" + "-".repeat(100))).isZero();
+    }
+
+    @Test
+    void aDirectorThatBreaksIsEjectedAtOnceWhileOnePeerHasRoom() {
+        var endpoints = endpoints(3);
+        answer(endpoints, 1, "+----+----+");
+        answer(endpoints, 2, "+");
+
+        assertThat(answer(endpoints, 0, "+-----")).isEqualTo(1);
+        assertThat(endpoints.isFull(now)).isFalse();
+    }
+
+    @Test
+    void strayRefusalsOfAPeerDelayNoEjection() {
+        var endpoints = endpoints(2);
+        answer(endpoints, 1, ("-" + "+".repeat(49)).repeat(100));
+        answer(endpoints, 0, "+----");
+        answer(endpoints, 1, "+");
+
+        assertThat(answer(endpoints, 0, "-")).isEqualTo(1);
+    }
+
+    @Test
+    void aDirectorThatHasAcceptedNothingForTenSecondsIsEjectedFromAFullCluster() {
+        var endpoints = endpoints(3);
+        answer(endpoints, 0, "+");
+        now += Duration.ofSeconds(10).toNanos();
+        answer(endpoints, 1, "+----+----+");
+        answer(endpoints, 2, "+----+----+");
+
+        assertThat(answer(endpoints, 0, "-----")).isEqualTo(1);
+        assertThat(endpoints.endpoint(0).peersAreFull()).as("no early return").isNull();
+    }
+
+    @Test
+    void anEjectedDirectorThatStillAcceptedLearnsWhenItsPeersAreFull() {
+        var endpoints = endpoints(3);
+        answer(endpoints, 1, "+");
+        answer(endpoints, 2, "+");
+        answer(endpoints, 0, "+-----");
+        var peersAreFull = Objects.requireNonNull(endpoints.endpoint(0).peersAreFull());
+
+        answer(endpoints, 1, "+----+----+");
+        assertThat(peersAreFull.test(now)).isFalse();
+
+        answer(endpoints, 2, "+----+----+");
+        assertThat(peersAreFull.test(now)).isTrue();
+    }
+
+    /// Records answers as an exchange does, and returns how many of them ejected the endpoint.
+    ///
+    /// @param answers `+` for each accepted request, and `-` for each 503
+    private int answer(EndpointOutlierDetector endpoints, int index, String answers) {
+        var endpoint = endpoints.endpoint(index);
+        int ejected = 0;
+        for (int i = 0; i < answers.length(); i++) {
+            boolean accepted = answers.charAt(i) == '+';
+            endpoint.refusals.record(accepted ? ExchangeOutcome.ACCEPTED : ExchangeOutcome.UNAVAILABLE, now++);
+            if (accepted) {
+                endpoint.recordSuccess();
+            } else {
+                ejected += fail(endpoints, index, 1);
+            }
+        }
+        return ejected;
     }
 
     /// @return how many of the failures ejected it

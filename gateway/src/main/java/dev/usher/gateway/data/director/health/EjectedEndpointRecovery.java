@@ -13,12 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Lets an ejected endpoint take requests again once `healthy_after` checks of its own port have passed in
 /// a row, in quick succession, and not before [EjectionBackoff] allows it. A proxy without its collector passes those
-/// checks, so an endpoint that cannot hold a connection stays out.
+/// checks, so an endpoint that cannot hold a connection stays out. An endpoint that was ejected while it still accepted
+/// requests does not wait for the backoff once its peers are full too.
 ///
 /// *Thread-safe:* its fields are guarded by its own lock, which is not held while it calls listeners.
 final class EjectedEndpointRecovery implements ProbeListener {
 
     private static final Duration NEXT_CHECK_DELAY = Duration.ofMillis(20);
+
+    /// How often an endpoint that may only be full looks whether its peers have become full.
+    private static final long PEERS_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
     private final EndpointHealth endpoint;
     private final HealthMonitorDependencies dependencies;
@@ -99,10 +103,19 @@ final class EjectedEndpointRecovery implements ProbeListener {
                 return;
             }
             successesInARow = result.ok() && !endpoint.showsNoCollector() ? successesInARow + 1 : 0;
-            if (successesInARow == 0 || !mayReturn(check)) {
+            long nowNanos = dependencies.ticker().nanos();
+            var peersAreFull = endpoint.peersAreFull();
+            boolean wasOnlyFull = peersAreFull != null && peersAreFull.test(nowNanos);
+            if (successesInARow == 0 || !mayReturn(check, wasOnlyFull ? 0 : backoff.remainingNanos(nowNanos))) {
                 return;
             }
             stop();
+            if (wasOnlyFull) {
+                // Its queue has emptied meanwhile, which must not get a peer ejected in turn.
+                endpoint.refusals.markRefusing(nowNanos);
+            } else {
+                endpoint.refusals.forget();
+            }
             recovered = endpoint.endEjection(ejection);
         }
         if (recovered) {
@@ -111,8 +124,7 @@ final class EjectedEndpointRecovery implements ProbeListener {
     }
 
     /// Whether the endpoint may return now; otherwise schedules a check for when it might.
-    private boolean mayReturn(HealthCheckTargetAndSchedule activeCheck) {
-        long remainingNanos = backoff.remainingNanos(dependencies.ticker().nanos());
+    private boolean mayReturn(HealthCheckTargetAndSchedule activeCheck, long remainingNanos) {
         boolean enoughSuccesses = successesInARow >= activeCheck.schedule().healthyAfter();
         if (enoughSuccesses && remainingNanos == 0) {
             return true;
@@ -120,9 +132,11 @@ final class EjectedEndpointRecovery implements ProbeListener {
         if (nextCheck != null) {
             nextCheck.cancel();
         }
+        long waitNanos =
+                endpoint.peersAreFull() == null ? remainingNanos : Math.min(remainingNanos, PEERS_INTERVAL_NANOS);
         nextCheck = dependencies
                 .timers()
-                .after(enoughSuccesses ? Duration.ofNanos(remainingNanos) : NEXT_CHECK_DELAY, this::checkNow);
+                .after(enoughSuccesses ? Duration.ofNanos(waitNanos) : NEXT_CHECK_DELAY, this::checkNow);
         return false;
     }
 

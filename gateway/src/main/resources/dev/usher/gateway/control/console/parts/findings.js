@@ -61,7 +61,8 @@ function causeNotice(group, severalGateways) {
     .map((each) => html`<li>${capitalised(each.cause)}: ${each.effect}. ${where(each)}</li>`);
   const quotes = group
     .filter((each) => each.quote)
-    .map(({ director, quote }) => html`<p aria-live="off">${director} said: <q><bdi>${quote}</bdi></q></p>`);
+    .map(({ director, quote }) => [director ?? 'A Director', quote])
+    .map(([director, quote]) => html`<p aria-live="off">${director} said: <q><bdi>${quote}</bdi></q></p>`);
   const advised = [origin, group[0]];
   const steps = [...new Set(advised.map((each) => each.next_step))].join(' ');
   const targets = Object.fromEntries(advised.flatMap((each) => links(each, page.status)));

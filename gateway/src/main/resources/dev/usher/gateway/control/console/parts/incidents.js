@@ -84,7 +84,8 @@ function sendersCell({ senders, amount: total }) {
 function whatCell({ effect, cause, director, quote, senders, amount }) {
   const several = senders.length > 1 || senders.some((each) => each.amount < amount);
   const said = quote ? html` said${several ? ' to one of the senders' : ''}: <q><bdi>${quote}</bdi></q>` : nothing;
-  const blamed = director ? html`<br />Director ${director}${said}` : nothing;
+  const speaker = director ? `Director ${director}` : 'A Director';
+  const blamed = director || quote ? html`<br />${speaker}${said}` : nothing;
   return html`${capitalised(effect)}<br />${muted(cause)}${blamed}`;
 }
 

@@ -288,6 +288,9 @@ public final class HttpExchange extends RelayedExchange {
     private void recordAnswer() {
         var answer = summary.outcome();
         var head = request.head();
+        if (slot != null) {
+            slot.endpoint().refusals.record(answer, eventNanos());
+        }
         if (slot != null && peers != null) {
             long path = HashKeys.of(head.bytes, head.pathStart, head.pathEnd);
             summary.directorAtFault = peers.record(slot.endpoint(), answer, bindingKey, path, eventNanos());

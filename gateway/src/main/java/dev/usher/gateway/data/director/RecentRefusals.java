@@ -1,0 +1,86 @@
+package dev.usher.gateway.data.director;
+
+import dev.usher.gateway.core.exchange.ExchangeOutcome;
+import java.time.Duration;
+
+/// Remembers whether one endpoint has accepted requests in the last ten seconds, and whether it has refused more than
+/// a stray few. A collector that does both is full.
+///
+/// *Thread-safe,* but of two answers at one moment one may be left out. While an endpoint accepts everything, its
+/// answers cost four writes a second.
+public final class RecentRefusals {
+    /// A full collector may accept nothing for seconds, until its queue has room or its rate limit starts a new period.
+    private static final long MEMORY_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private static final long ACCEPTANCE_STEP_NANOS = Duration.ofMillis(250).toNanos();
+
+    /// So many acceptances make up for one refusal, so the score rises only if more than about 3 % are refused.
+    private static final int REFUSAL_WEIGHT = 32;
+
+    /// Five refusals in a row reach this score.
+    private static final int REFUSING_SCORE = 5 * REFUSAL_WEIGHT;
+
+    private volatile int score;
+    private volatile long acceptedNanos;
+    private volatile boolean hasAccepted;
+    private volatile long refusedNanos;
+    private volatile boolean hasRefused;
+    private volatile boolean acceptedAfterRefusing;
+
+    /// Records a complete answer. An answer that finds fault with the request or reports a bug says nothing about room.
+    public void record(ExchangeOutcome answer, long nowNanos) {
+        if (answer == ExchangeOutcome.ACCEPTED) {
+            recordAcceptance(nowNanos);
+        } else if (answer.fault == ExchangeOutcome.Fault.DIRECTOR && answer != ExchangeOutcome.INTERNAL_ERROR) {
+            recordRefusal(nowNanos);
+        }
+    }
+
+    private void recordAcceptance(long nowNanos) {
+        int before = score;
+        if (before > 0) {
+            score = before - 1;
+            acceptedAfterRefusing = true;
+        }
+        if (!hasAccepted || nowNanos - acceptedNanos >= ACCEPTANCE_STEP_NANOS) {
+            acceptedNanos = nowNanos;
+            hasAccepted = true;
+        }
+    }
+
+    private void recordRefusal(long nowNanos) {
+        int next = Math.min(REFUSING_SCORE, score + REFUSAL_WEIGHT);
+        score = next;
+        if (next == REFUSING_SCORE) {
+            if (!refuses(nowNanos)) {
+                acceptedAfterRefusing = false;
+            }
+            markRefusing(nowNanos);
+        }
+    }
+
+    boolean accepts(long nowNanos) {
+        return hasAccepted && nowNanos - acceptedNanos < MEMORY_NANOS;
+    }
+
+    boolean refuses(long nowNanos) {
+        return hasRefused && nowNanos - refusedNanos < MEMORY_NANOS;
+    }
+
+    /// Whether the endpoint has accepted a request since it began to refuse, unlike one that has just broken.
+    boolean acceptsBetweenRefusals(long nowNanos) {
+        return acceptedAfterRefusing && accepts(nowNanos) && refuses(nowNanos);
+    }
+
+    /// Lets the endpoint count as refusing for the next ten seconds.
+    public void markRefusing(long nowNanos) {
+        refusedNanos = nowNanos;
+        hasRefused = true;
+    }
+
+    /// Forgets the refusals, because they were a fault of the endpoint and no sign of overload.
+    public void forget() {
+        score = 0;
+        hasRefused = false;
+    }
+}
