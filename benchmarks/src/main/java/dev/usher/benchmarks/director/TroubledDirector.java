@@ -32,6 +32,7 @@ public final class TroubledDirector {
     private static final Pattern NUMBERS = Pattern.compile("<38>.* stream=(\\d) sequence=(\\d+) end");
 
     private final DeviceTally tally;
+    private final RequestLimits limits;
     private volatile Trouble trouble = Trouble.NONE;
 
     /// Set by `GET /trouble?NAME`.
@@ -42,6 +43,8 @@ public final class TroubledDirector {
         SLOW,
         /// Requests are refused at once and syslog is not read, but health checks pass.
         FULL,
+        /// Requests beyond the [RequestLimits] get 503 without `Retry-After`.
+        LIMITED,
         LONG_REQUESTS,
         /// Each HTTP connection closes after its response, while a firewall refuses new ones. Syslog is still read.
         CLOSED_PORT,
@@ -49,8 +52,9 @@ public final class TroubledDirector {
         FAILING_CHECK
     }
 
-    private TroubledDirector(DeviceTally tally) {
+    private TroubledDirector(DeviceTally tally, RequestLimits limits) {
         this.tally = tally;
+        this.limits = limits;
     }
 
     /// Prints one line when all ports are open.
@@ -58,8 +62,8 @@ public final class TroubledDirector {
         // Closing an idle connection can fail a request by chance.
         System.setProperty("sun.net.httpserver.idleInterval", "600");
         System.setProperty("sun.net.httpserver.maxIdleConnections", "10000");
-        var director = new TroubledDirector(new DeviceTally(Path.of(args[0])));
         var address = InetAddress.ofLiteral(args[1]);
+        var director = new TroubledDirector(new DeviceTally(Path.of(args[0])), new RequestLimits(address));
         try (var syslog = new ServerSocket(SYSLOG_PORT, BACKLOG, address)) {
             var http = HttpServer.create(new InetSocketAddress(address, HTTP_PORT), BACKLOG);
             http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -90,10 +94,15 @@ public final class TroubledDirector {
             respond(exchange, 503);
             return;
         }
+        var numbers = NUMBERS.matcher(body.strip());
+        if (trouble == Trouble.LIMITED && numbers.matches() && !limits.tryAdmit(numbers.group(1))) {
+            respond(exchange, 503);
+            return;
+        }
         recordMessage(body.strip());
         pause(
                 switch (trouble) {
-                    case NONE, SLOW_HEALTH, FULL -> WORK;
+                    case NONE, SLOW_HEALTH, FULL, LIMITED -> WORK;
                     case SLOW -> DELAY;
                     case LONG_REQUESTS, CLOSED_PORT, FAILING_CHECK -> LONG_WORK;
                 });

@@ -13,6 +13,7 @@ enum BadDay {
     PAUSED("One Director is paused for %d s", 2),
     PROXY_PAUSED("The proxy is paused for %d s", 2),
     FULL("One Director is full for %d s", 6),
+    ALL_FULL("All Directors are full, at four times their capacity, for %d s", 30),
     /// Longer than the 30 s for which Java keeps an address.
     DNS_AWAY("The name server is silent for %d s", 32),
     /// This day and the next two come late, because the JVM that replaces the Director is slow at first.

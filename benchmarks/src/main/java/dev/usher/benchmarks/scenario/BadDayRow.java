@@ -1,5 +1,6 @@
 package dev.usher.benchmarks.scenario;
 
+import dev.usher.benchmarks.director.RequestLimits;
 import dev.usher.benchmarks.director.TroubledDirector;
 import dev.usher.benchmarks.load.NumberedLoad;
 
@@ -10,6 +11,9 @@ record BadDayRow(BadDay day, Traffic traffic, MessageCounts usher, MessageCounts
     /// proxy may repeat them.
     static final int REQUESTS_IN_FLIGHT = (int)
             TroubledDirector.WORK.multipliedBy(NumberedLoad.REQUESTS_PER_SECOND).toSeconds();
+
+    /// Usher must deliver 97 % of what full Directors can take. Chance decides at which moment each of them is full.
+    static final int CAPACITY_UNUSED_MAX = RequestLimits.capacity(BadDay.ALL_FULL.duration) * 3 / 100;
 
     enum Traffic {
         HTTP("HTTP"),
@@ -39,8 +43,12 @@ record BadDayRow(BadDay day, Traffic traffic, MessageCounts usher, MessageCounts
 
     /// A loss is worse than a failure, which the sender knows of. Only fewer losses excuse more duplicates.
     Rating rating() {
-        var chance =
-                (day == BadDay.KILLED || day == BadDay.FORGOTTEN) && traffic == Traffic.HTTP ? REQUESTS_IN_FLIGHT : 0;
+        var chanceOfRequests = switch (day) {
+            case KILLED, FORGOTTEN -> REQUESTS_IN_FLIGHT;
+            case ALL_FULL -> CAPACITY_UNUSED_MAX;
+            default -> 0;
+        };
+        var chance = traffic == Traffic.HTTP ? chanceOfRequests : 0;
         var moreLost = usher.lost() - haproxy.lost();
         var moreFailedOrLost = usher.failed() - haproxy.failed() + moreLost;
         var moreDuplicated = usher.duplicated() - haproxy.duplicated();

@@ -153,6 +153,7 @@ public final class BadDays {
             case SLOW_HEALTH -> trouble(day.duration, Trouble.SLOW_HEALTH, NamedDirectors.COUNT);
             case ALL_SLOW -> trouble(day.duration, Trouble.SLOW, NamedDirectors.COUNT);
             case FULL -> trouble(day.duration, Trouble.FULL, 1);
+            case ALL_FULL -> trouble(day.duration, Trouble.LIMITED, NamedDirectors.COUNT);
             case PAUSED -> pause(day.duration, directors.process(0));
             case PROXY_PAUSED -> pause(day.duration, usher.process(), haproxy.process());
             case DNS_AWAY -> pause(day.duration, directors.nameServer());

@@ -18,12 +18,13 @@ record BadDaysReport(List<BadDayRow> rows) {
             Nothing is repeated by its sender. *Failed* means that the sender saw an error, and *lost* that it saw none although the message never arrived.
 
             Usher is worse if it loses more, if its sum of failed and lost is higher, or if it duplicates more without losing less.
-            When a Director is killed or its connections are forgotten, a difference of up to %d failed requests is chance. `docs/develop/benchmarks.md` has the configurations and the limits of this comparison.
+            When a Director is killed or its connections are forgotten, a difference of up to %d failed requests is chance, and so is one of up to %d when all Directors are full. `docs/develop/benchmarks.md` has the configurations and the limits of this comparison.
             """.formatted(
                     NumberedLoad.REQUESTS_PER_SECOND,
                     NumberedLoad.DEVICES,
                     NumberedLoad.MESSAGES_PER_DEVICE_SECOND,
-                    BadDayRow.REQUESTS_IN_FLIGHT);
+                    BadDayRow.REQUESTS_IN_FLIGHT,
+                    BadDayRow.CAPACITY_UNUSED_MAX);
 
     BadDaysReport {
         rows = List.copyOf(rows);

@@ -74,6 +74,18 @@ class BadDaysReportTest {
         return new MessageCounts(100, failed, lost, duplicated);
     }
 
+    @Test
+    void fullDirectorsMayGetThreePercentOfTheirCapacityLessFromUsher() {
+        var haproxy = new MessageCounts(3500, 2150, 0, 0);
+
+        assertThat(allFull(new MessageCounts(3500, 2175, 0, 0), haproxy)).isEqualTo(Rating.WITHIN_CHANCE);
+        assertThat(allFull(new MessageCounts(3500, 2176, 0, 0), haproxy)).isEqualTo(Rating.WORSE);
+    }
+
+    private static Rating allFull(MessageCounts usher, MessageCounts haproxy) {
+        return new BadDayRow(BadDay.ALL_FULL, Traffic.HTTP, usher, haproxy).rating();
+    }
+
     private static BadDayRow paused(MessageCounts usher, MessageCounts haproxy) {
         return new BadDayRow(BadDay.PAUSED, Traffic.HTTP, usher, haproxy);
     }
