@@ -98,6 +98,7 @@ final class FieldActions {
             case DIRECTOR_KILLED, DIRECTOR_PAUSED, DIRECTOR_HANGS -> impair(some, kind, 0, millis);
             case DIRECTOR_SLOW -> impair(some, kind, random.nextInt(300, 3000), millis);
             case DIRECTOR_FULL -> impair(some, kind, pick(random, List.of(429, 503, 260)), millis);
+            case ALL_DIRECTORS_FULL -> FieldOverload.perform(installation, history, millis, random);
             case LINES_REFUSED ->
                 impair(installation.directors, kind, pick(random, List.of(400, 403, 500, 502)), millis);
             case STOP_CLOSING_PORTS, STOP_FAILING_CHECK -> restarts.stopGracefully(one.getFirst(), kind);

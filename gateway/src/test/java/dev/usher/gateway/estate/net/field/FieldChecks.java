@@ -53,6 +53,7 @@ final class FieldChecks {
         checks.checkRollouts();
         history.all(ROLLOUT_RUN).forEach(checks::checkRolloutRun);
         checks.checkGateways();
+        FieldOverload.check(history, checks.verdict);
         history.usages().stream()
                 .collect(Collectors.groupingBy(FieldHistory.Usage::resource, TreeMap::new, Collectors.toList()))
                 .forEach(checks::checkGrowth);
@@ -145,6 +146,7 @@ final class FieldChecks {
                         DIRECTOR_PAUSED,
                         DIRECTOR_HANGS,
                         DIRECTOR_FULL,
+                        FieldEvent.Kind.ALL_DIRECTORS_FULL,
                         BAD_VERSION,
                         STOP_CLOSING_PORTS,
                         STOP_FAILING_CHECK,

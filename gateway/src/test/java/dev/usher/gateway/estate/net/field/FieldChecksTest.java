@@ -47,6 +47,17 @@ class FieldChecksTest {
     }
 
     @Test
+    void aFullDirectorMustGetItsCapacityAndTheStatusMustSayThatTheClusterIsFull() {
+        happen(Kind.ALL_DIRECTORS_FULL, "host1", "2000 ms, the status does not say so", 100, 104);
+        send(Way.HTTP, Right.ALLOWED, 101, Attempt.OK, "host1");
+        assertThat(violations()).contains("has stored 1 requests (expected: 97 % of 2)", "the cluster is full");
+
+        send(Way.HTTP, Right.ALLOWED, 103, Attempt.OK, "host1");
+
+        assertThat(violations()).doesNotContain("has stored");
+    }
+
+    @Test
     void aDrainExcusesNoRefusal() {
         happen(Kind.DRAIN, "host1", "", 100, 130);
         send(Way.HTTP, Right.ALLOWED, 101, 503);

@@ -42,6 +42,7 @@ final class FieldCollector {
     private final Map<String, FieldRequestLimit> limitsByClient = new HashMap<>();
     private final Set<HttpConnection> http2Connections = new HashSet<>();
     private final FieldIdleConnections idleConnections = new FieldIdleConnections();
+    private final FieldOverload.Limit agentsLimit = new FieldOverload.Limit();
     private JsonObject faults = new JsonObject();
     private String stop = "";
     private int inFlight;
@@ -152,7 +153,9 @@ final class FieldCollector {
                 .results()
                 .map(MatchResult::group)
                 .toList();
-        int status = status(body);
+        boolean hasRoom = request.localAddress().port() != AGENTS_PORT
+                || agentsLimit.admits(faults.getInteger(Kind.ALL_DIRECTORS_FULL.name(), 0), FieldClock.now());
+        int status = hasRoom ? status(body) : 503;
         // As a collector with two exporters does, of which one is full.
         boolean storesAnyway = status == 503 && faults.containsKey(Kind.DIRECTOR_FULL.name());
         print(status == 200 ? "stored" : storesAnyway ? "stored refused" : "refused", messages);

@@ -13,6 +13,8 @@ record FieldEvent(Kind kind, String target, String detail, long from, long to) i
         DIRECTOR_HANGS(15, 60),
         DIRECTOR_SLOW(20, 70),
         DIRECTOR_FULL(15, 50),
+        /// Each Director accepts only a part of the Agents' requests; see [FieldOverload].
+        ALL_DIRECTORS_FULL(30, 50),
         /// A graceful stop: the collector closes its ports, and finishes what it has.
         STOP_CLOSING_PORTS(0, 1),
         /// A graceful stop: the collector answers its check with 503, and finishes what it has.

@@ -152,7 +152,9 @@ final class FieldExcuses {
     }
 
     private Stream<FieldEvent> refusal(Arrival arrival) {
-        return arrival.refused() ? atHost(arrival, SLACK, DIRECTOR_FULL, BAD_VERSION, LINES_REFUSED) : Stream.empty();
+        return arrival.refused()
+                ? atHost(arrival, SLACK, DIRECTOR_FULL, Kind.ALL_DIRECTORS_FULL, BAD_VERSION, LINES_REFUSED)
+                : Stream.empty();
     }
 
     /// The events that concern a Director while it has a message, which it confirms within `millis`.

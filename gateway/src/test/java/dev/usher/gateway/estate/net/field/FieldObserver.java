@@ -102,7 +102,7 @@ final class FieldObserver implements AutoCloseable {
         });
     }
 
-    private static Stream<JsonObject> findings(FieldGateway gateway) {
+    static Stream<JsonObject> findings(FieldGateway gateway) {
         return gateway.get("/overview").stream().flatMap(overview -> objects(overview, "findings"));
     }
 
