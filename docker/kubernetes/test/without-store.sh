@@ -101,7 +101,8 @@ post 401 --cacert issued/ca.crt "${secured[@]}" || fail "an export without the t
 ip -n client address add 10.99.0.3/24 dev eth0
 post 000 --interface 10.99.0.3 --cacert issued/ca.crt -H "Authorization: Bearer $TOKEN" "${secured[@]}" ||
   fail "an export from another address: answered (expected: a closed connection)"
-says 'acl_denied' kubectl logs --selector app.kubernetes.io/instance=usher --tail -1
+has_logged() { [[ $(kubectl logs --selector app.kubernetes.io/instance=usher --tail -1) == *"$1"* ]]; }
+await 30 has_logged acl_denied
 pass "a load balancer has TLS, a token and an allow-list"
 
 pods=$(kubectl get pods -o jsonpath='{..uid} {..restartCount}')
