@@ -277,8 +277,7 @@ public final class UpstreamPools {
     }
 
     /// Closes connections that have been idle for too long, are no longer acknowledged, or lead to an earlier address
-    /// of
-    /// their Director.
+    /// of their Director.
     public void closeExpired() {
         watchdog.run(http.loop.ticker.nanos());
         pools.values().forEach(EndpointPools::followAddress);

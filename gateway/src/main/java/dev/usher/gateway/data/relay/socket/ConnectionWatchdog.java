@@ -14,9 +14,8 @@ import java.util.concurrent.TimeUnit;
 /// checks do not notice that, because they use other connections.
 ///
 /// It asks the kernel about each socket from time to time, so it costs an exchange nothing and works for every
-/// protocol.
-/// `TCP_USER_TIMEOUT` would also end the connections of a Director that is slow to read. Only the epoll transport can
-/// ask the kernel. Pools and listeners limit the number of connections. *Confined to one event loop.*
+/// protocol. `TCP_USER_TIMEOUT` would also end the connections of a Director that is slow to read. Only the epoll
+/// transport can ask the kernel. Pools and listeners limit the number of connections. *Confined to one event loop.*
 public final class ConnectionWatchdog {
 
     private static final System.Logger LOG = System.getLogger(ConnectionWatchdog.class.getName());
