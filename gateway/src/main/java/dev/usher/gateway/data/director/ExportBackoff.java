@@ -1,13 +1,18 @@
 package dev.usher.gateway.data.director;
 
 import dev.usher.gateway.core.exchange.HashKeys;
+import dev.usher.gateway.data.director.ExportBudget.Purpose;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 
-/// Says when a Device that one endpoint has refused may try it again. Other Devices never wait.
+/// Says when a Device that one endpoint has refused may try it again.
 ///
-/// While the endpoint accepts nothing, it has pauses that grow. In each, a limited number of the refused Devices have
-/// one try, in turns. *Thread-safe:* one monitor.
+/// While the endpoint accepts nothing, it has pauses that grow. In each pause, up to 64 of the refused Devices have one
+/// try, in turns. If the endpoint pushes back, the number of tries halves with each pause, because a limit may count
+/// the requests that it refuses. *Thread-safe:* one monitor.
 public final class ExportBackoff {
 
     private static final int DOUBLINGS_MAX = 5;
@@ -18,23 +23,58 @@ public final class ExportBackoff {
     /// The one with the oldest refusal first.
     private final SequencedMap<Object, Refused> devices = new LinkedHashMap<>();
 
+    /// After push-backs, each purpose has tries of its own, so that refused Devices do not take the few tries from
+    /// Devices which are more likely to pass.
+    private final Map<Purpose, Turns> turnsByPurpose = new EnumMap<>(Purpose.class);
+
     private int refusalsInARow;
     private String lastAnswer = "";
     private int pauses;
     private long outageNanos;
     private long pauseEndNanos;
 
-    /// Devices that were last refused before this time have a try left.
-    private long turnNanos;
+    /// Whether the last answer was one that a limit or an overload gives.
+    private boolean pushesBack;
 
-    private int triesLeft;
+    /// Whether more than a few Devices, other than suspects, have competed for the tries of the present outage.
+    private boolean hasWaitingDevices;
 
     private record Refused(long firstNanos, long lastNanos, long untilNanos) {}
+
+    /// The tries of one purpose in an outage.
+    private static final class Turns {
+        /// Devices that were last refused before this time have a try left.
+        long roundNanos;
+
+        int triesInPause;
+
+        /// Whether a Device has found no try left in the present pause, so that the round has to go on.
+        boolean hasWaiting;
+
+        void beginPause(long lastEndNanos) {
+            roundNanos = hasWaiting || triesInPause >= TRIES_MAX ? roundNanos : lastEndNanos;
+            hasWaiting = false;
+            triesInPause = 0;
+        }
+    }
 
     synchronized void onAccepted() {
         refusalsInARow = 0;
         lastAnswer = "";
         pauses = 0;
+    }
+
+    synchronized void onRefusalSeen(boolean isPushBack) {
+        pushesBack = isPushBack;
+    }
+
+    /// For how long it has pushed back on everything; negative if it does not.
+    synchronized long pushBackNanos(long nowNanos) {
+        return pushesBack ? outageNanos(nowNanos) : -1;
+    }
+
+    synchronized boolean hasWaitingDevices() {
+        return hasWaitingDevices;
     }
 
     /// Notes a refusal that may be part of an outage.
@@ -43,16 +83,21 @@ public final class ExportBackoff {
     public synchronized void onRefused(String answer, boolean expected, long nowNanos) {
         lastAnswer = expected ? lastAnswer : answer;
         refusalsInARow = Math.min(refusalsInARow + 1, REFUSALS_OF_OUTAGE);
-        if (refusalsInARow < REFUSALS_OF_OUTAGE || isPaused(nowNanos)) {
-            return;
+        if (refusalsInARow == REFUSALS_OF_OUTAGE && !isPaused(nowNanos)) {
+            beginPause(nowNanos);
         }
+    }
+
+    private void beginPause(long nowNanos) {
         if (pauses == 0) {
             outageNanos = nowNanos;
-            turnNanos = nowNanos;
-        } else if (triesLeft > 0) {
-            turnNanos = pauseEndNanos;
+            hasWaitingDevices = false;
+            pauseEndNanos = nowNanos;
+            turnsByPurpose.clear();
         }
-        triesLeft = TRIES_MAX;
+        for (var purpose : Purpose.values()) {
+            turnsByPurpose.computeIfAbsent(purpose, _ -> new Turns()).beginPause(pauseEndNanos);
+        }
         long nanos = Math.min(ExportTimes.WAIT_MAX, ExportTimes.WAIT << Math.min(pauses++, DOUBLINGS_MAX));
         // The jitter keeps gateways out of step.
         pauseEndNanos = nowNanos + nanos - Math.floorMod(HashKeys.mix(nowNanos), nanos / 10);
@@ -60,6 +105,11 @@ public final class ExportBackoff {
 
     public synchronized boolean isPaused(long nowNanos) {
         return pauses > 0 && nowNanos - pauseEndNanos < 0;
+    }
+
+    /// How long the present pause still lasts; 0 if there is none.
+    public synchronized long pauseLeftNanos(long nowNanos) {
+        return isPaused(nowNanos) ? pauseEndNanos - nowNanos : 0;
     }
 
     /// Whether `answer` is that of an outage, and so says nothing of its request.
@@ -107,17 +157,60 @@ public final class ExportBackoff {
         return refused != null && nowNanos - refused.untilNanos < 0;
     }
 
-    public synchronized boolean holdsBack(Object device, long nowNanos) {
+    /// Whether a refused Device waits, for its own delay or for its turn in an outage.
+    public synchronized boolean holdsBack(Object device, Purpose purpose, long nowNanos) {
         var refused = devices.get(device);
-        return refused != null
-                && (nowNanos - refused.untilNanos < 0
-                        || isPaused(nowNanos) && (triesLeft <= 0 || refused.lastNanos - turnNanos >= 0));
+        if (refused == null) {
+            return false;
+        }
+        continueOutage(nowNanos);
+        boolean delayed = nowNanos - refused.untilNanos < 0;
+        if (delayed || !isPaused(nowNanos)) {
+            return delayed;
+        }
+        var turns = turnsOf(purpose);
+        if (refused.lastNanos - turns.roundNanos >= 0) {
+            return true;
+        }
+        boolean waits = lacksTry(purpose);
+        turns.hasWaiting |= waits;
+        return waits;
     }
 
-    /// Notes a request of `device`, and returns whether it is a repeat within an outage.
-    public synchronized boolean onTry(Object device) {
-        boolean repeat = pauses > 0 && devices.containsKey(device);
-        triesLeft -= repeat ? 1 : 0;
-        return repeat;
+    /// Whether an extra request may go. In an outage of push-backs each needs a try, also that of a new Device.
+    synchronized boolean admitsExtra(Purpose purpose, long nowNanos) {
+        continueOutage(nowNanos);
+        return pauses == 0 || !pushesBack || !lacksTry(purpose);
+    }
+
+    synchronized void onExtraSent(Purpose purpose) {
+        if (pauses > 0) {
+            turnsOf(purpose).triesInPause++;
+        }
+    }
+
+    /// After push-backs, a pause follows the last one without a gap. In a gap, all Devices would send at once.
+    private void continueOutage(long nowNanos) {
+        if (pauses > 0 && pushesBack && !isPaused(nowNanos)) {
+            beginPause(nowNanos);
+        }
+    }
+
+    private Turns turnsOf(Purpose purpose) {
+        return Objects.requireNonNull(turnsByPurpose.get(pushesBack ? purpose : Purpose.DIVISION));
+    }
+
+    /// The first two pauses have all tries, and then their number halves down to two.
+    private boolean lacksTry(Purpose purpose) {
+        int halvings = pushesBack ? Math.clamp(pauses - 2, 0, DOUBLINGS_MAX) : 0;
+        boolean lacks = turnsOf(purpose).triesInPause >= TRIES_MAX >> halvings;
+        // Even a few Devices lack the last two tries, and those Devices cause no burst when the outage ends.
+        hasWaitingDevices |= lacks && purpose != Purpose.SUSPECT && halvings < DOUBLINGS_MAX;
+        return lacks;
+    }
+
+    /// Whether a request of `device` would be a repeat within an outage.
+    public synchronized boolean isRepeatInOutage(Object device) {
+        return pauses > 0 && devices.containsKey(device);
     }
 }

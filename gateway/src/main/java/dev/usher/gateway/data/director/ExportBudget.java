@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The budget is a bucket of 64 tokens. An extra request holds a token while it is in flight, and spends it if the
 /// endpoint pushes back. Once the endpoint has shown a limit, every extra request spends its token, and tokens come
-/// back slowly. *Thread-safe:* all event loops share it.
+/// back slowly.
+///
+/// The budget also has the pauses in which all Devices wait. Those follow a push-back, and in a slow start they follow
+/// each small full batch. *Thread-safe:* all event loops share it.
 public final class ExportBudget {
     private static final int TOKENS = 64;
     private static final int TOKENS_A_SECOND = 64;
@@ -29,6 +32,8 @@ public final class ExportBudget {
     private long filledNanos;
     private int inFlight;
     private volatile @Nullable Long limitNanos;
+    private volatile @Nullable Long slowStartNanos;
+    private @Nullable Long largeBatchNanos;
     private volatile @Nullable Pause pause;
     private @Nullable Repeat lastRepeat;
     private @Nullable Shortage shortage;
@@ -92,11 +97,28 @@ public final class ExportBudget {
     }
 
     /// That ends a pause too, since an endpoint that limits the requests at once has room again.
-    public synchronized void onFullBatchAccepted(long nowNanos) {
+    ///
+    /// In a slow start, a pause lets the next batch gather messages. A larger batch causes a shorter pause, so that
+    /// no queue overflows. The small rest that directly follows a large batch causes none.
+    ///
+    /// @param fullness from 0 for an empty batch to 1 for a large one
+    synchronized void onFullBatchAccepted(double fullness, long nowNanos) {
         tokens = Math.min(TOKENS, tokens + TOKENS_OF_ACCEPTANCE);
         if (isPaused(nowNanos) && !Objects.requireNonNull(pause).asked) {
             pause = new Pause(nowNanos, false);
         }
+        largeBatchNanos = fullness >= 1 ? Long.valueOf(nowNanos) : largeBatchNanos;
+        long gapNanos = (long) (slowStartGapNanos(nowNanos) * (1 - fullness));
+        if (gapNanos > 0 && (largeBatchNanos == null || nowNanos - largeBatchNanos > ExportTimes.HEAD_START)) {
+            pause(gapNanos, false, nowNanos);
+        }
+    }
+
+    /// The pause after an empty batch; 0 outside a slow start.
+    long slowStartGapNanos(long nowNanos) {
+        var start = slowStartNanos;
+        double left = start == null ? 0 : 1 - (double) (nowNanos - start) / ExportTimes.SLOW_START;
+        return (long) (Math.max(0, left) * ExportTimes.SLOW_START_GAP);
     }
 
     /// Lets all Devices wait, so that they share the next request. Each pause costs the checks a token.
@@ -147,13 +169,25 @@ public final class ExportBudget {
                 && nowNanos - lastRepeat.nanos < ExportTimes.WORKING;
     }
 
+    /// Notes the first acceptance after a lockout. That shows a limit, and the bucket starts empty, so that the Devices
+    /// which have waited share the full batch.
+    ///
+    /// @param startsSlowly whether the rate of full batches has to rise slowly too
+    synchronized void onLockoutEnded(boolean startsSlowly, long nowNanos) {
+        onLimitShown(nowNanos);
+        tokens = 0;
+        slowStartNanos = startsSlowly ? Long.valueOf(nowNanos) : slowStartNanos;
+    }
+
+    /// A slow start that meets the limit again begins anew.
     private void onLimitShown(long nowNanos) {
         fill(nowNanos);
         limitNanos = nowNanos;
+        slowStartNanos = slowStartGapNanos(nowNanos) > 0 ? Long.valueOf(nowNanos) : null;
     }
 
     public boolean isLimited(long nowNanos) {
-        return hasShownLimitSince(nowNanos - ExportTimes.MEMORY);
+        return hasShownLimitSince(nowNanos - ExportTimes.MEMORY) || slowStartGapNanos(nowNanos) > 0;
     }
 
     public boolean hasShownLimitSince(long nanos) {

@@ -32,16 +32,55 @@ public final class ExportHistory {
     private volatile long limitNanos;
     private int largestBytes;
 
+    /// Whether the last refusal was 429 or had `Retry-After`.
+    private boolean throttled;
+
     /// @param sentNanos when the request was sent
     public synchronized void onAccepted(long sentNanos, int bytes, boolean mayHide, long nowNanos) {
         largestBytes = Math.max(largestBytes, bytes);
         mayHideRejections = mayHide;
+        noteEndOfLockout(nowNanos);
         backoff.onAccepted();
         answeredNanos = nowNanos;
         failing = false;
         if (!hasAcceptedSince(sentNanos)) {
             acceptedNanos = sentNanos;
         }
+    }
+
+    /// Notes a limit if push-backs on everything have lasted and have kept Devices waiting. After 502, 503 or 504, an
+    /// outage is more likely than a limit, so a slow start follows only if a limit was known before.
+    private void noteEndOfLockout(long nowNanos) {
+        long nanos = backoff.pushBackNanos(nowNanos);
+        if (nanos >= ExportTimes.LASTING_LONG && backoff.hasWaitingDevices()) {
+            budget.onLockoutEnded(throttled || budget.isLimited(nowNanos - nanos), nowNanos);
+        }
+    }
+
+    /// Notes the acceptance of a full batch. A slow start does not hold up batches with an eighth of the largest size.
+    public void onFullBatchAccepted(int bytes, long nowNanos) {
+        budget.onFullBatchAccepted(Math.min(1, 8.0 * bytes / bytesMax(nowNanos)), nowNanos);
+    }
+
+    /// The pause before a batch is repeated. It doubles in a slow start, where the refused repeats may count too.
+    public long repeatPauseNanos(long nowNanos) {
+        long nanos = budget.slowStartGapNanos(nowNanos) > 0 ? nowNanos - answeredNanos : 0;
+        return Math.clamp(nanos, ExportTimes.WAIT, ExportTimes.WAIT_MAX);
+    }
+
+    /// Notes the kind of each refusal, also of one that does not count towards an outage.
+    public synchronized void onRefused(boolean pushesBack, boolean throttles) {
+        backoff.onRefusalSeen(pushesBack);
+        throttled = throttles;
+    }
+
+    /// Takes a token for an extra request, and in an outage a try too. [ExportBudget#release] has to follow a success.
+    public synchronized boolean tryAcquireExtra(ExportBudget.Purpose purpose, long nowNanos) {
+        boolean acquired = backoff.admitsExtra(purpose, nowNanos) && budget.tryAcquire(purpose, nowNanos);
+        if (acquired) {
+            backoff.onExtraSent(purpose);
+        }
+        return acquired;
     }
 
     /// Whether it has accepted a request that was sent at `nanos` or later.

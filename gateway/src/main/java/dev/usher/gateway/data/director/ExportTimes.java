@@ -40,7 +40,8 @@ public final class ExportTimes {
     /// How long refusals must last before a message loses its place.
     public static final long LASTING = seconds(3);
 
-    /// The same if they throttle or are transient, and before a Device's newest message is a probe.
+    /// The same if they throttle or are transient, and before a Device's newest message is a probe. An outage of
+    /// push-backs that lasts so long is a lockout.
     public static final long LASTING_LONG = seconds(12);
 
     /// Refusals, or shortages of tokens, with shorter gaps between them count as lasting. Without a spool, Devices wait
@@ -49,6 +50,12 @@ public final class ExportTimes {
 
     /// For how long a Director's limit, and a message that was set aside, have consequences.
     public static final long MEMORY = seconds(60);
+
+    /// The pause between small full batches at the beginning of a slow start.
+    public static final long SLOW_START_GAP = seconds(2);
+
+    /// The length of a slow start, in which that pause shrinks to nothing.
+    public static final long SLOW_START = seconds(300);
 
     /// Loki refuses for good what is an hour behind a message that it has, so a request spans at most this.
     public static final long SPAN_MAX = seconds(20 * 60);

@@ -175,7 +175,7 @@ final class LogExport {
             var first = due.get(index);
             var together = due.subList(index, index + Math.min(due.size() - index, first.devicesMax));
             index += together.size();
-            if (endpoint.exports.budget.tryAcquire(first.purpose, nowNanos)) {
+            if (endpoint.exports.tryAcquireExtra(first.purpose, nowNanos)) {
                 requests.add(requestOf(together));
                 continue;
             }

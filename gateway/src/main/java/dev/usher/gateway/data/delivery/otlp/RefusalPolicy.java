@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 ///   Those, 500 and a lost connection **blame the Director**; 260, 3xx and the other 4xx do not.
 /// - A Director is **working** for 15 s after an acceptance. It is **limited** for a minute after it has accepted what
 ///   it had pushed back, if that concerned several Devices.
-/// - It is in an **outage** from its third refusal in a row, not counting repeats, until it accepts. Refused Devices
-///   then have one try in each pause, and the pauses double from 1 s to 30 s.
+/// - It is in an **outage** from its third refusal in a row, not counting most repeats, until it accepts. Refused
+///   Devices then take turns at the tries of each pause, and the pauses double from 1 s to 30 s. After push-backs, the
+///   tries become fewer, and new Devices wait for the pause too.
+/// - A **lockout** is an outage of push-backs that has lasted 12 s. Its end can show a limit, and can begin a **slow
+///   start**: five minutes in which the Director stays limited, and small full batches have shrinking pauses.
 /// - The **full batch** has all Devices that need no request apart. Any other request is **extra**, and needs one of
 ///   the 64 tokens of the Director's `ExportBudget`. At a limit, only four come back each second, and checks get at
 ///   most 40 and then one for every eighth full batch.
@@ -155,6 +158,15 @@ final class RefusalPolicy {
         /// Whether the Director was not working, and has accepted something since.
         boolean directorHasComeBack() {
             return !working && director.hasAcceptedSince(nanos - ExportTimes.WORKING);
+        }
+
+        /// Whether the Director has accepted nothing for 2 s, as is rare at a limit that counts only acceptances.
+        boolean followsNoAcceptance() {
+            return !director.hasAcceptedSince(nanos - ExportTimes.REPEAT);
+        }
+
+        boolean continuesPushBacks() {
+            return answer.pushesBack() && inOutage && followsNoAcceptance();
         }
 
         boolean suggestsOverload() {
@@ -365,14 +377,15 @@ final class RefusalPolicy {
     /// Whether `device` still waits after its refusal. The full batch waits only for the pauses of the budget. An
     /// extra request also waits for those of an outage, unless it is a repeat at a working Director.
     boolean isHeldBack(IpAddress device, ExportHistory director, long nowNanos) {
-        if (purposeOf(device, director, nowNanos) == null
+        var purpose = purposeOf(device, director, nowNanos);
+        if (purpose == null
                 || backlog.isLastTry()
                 || !kind.isRetry() && standing(device).waitHasEnded()) {
             return false;
         }
         return repeats(device) && director.isWorking(nowNanos)
                 ? director.backoff.delays(keyOf(device), nowNanos)
-                : director.backoff.holdsBack(keyOf(device), nowNanos);
+                : director.backoff.holdsBack(keyOf(device), purpose, nowNanos);
     }
 
     /// Whether a search has enough with so many messages, for its next request and a probe.
@@ -407,10 +420,6 @@ final class RefusalPolicy {
             boolean ofOneAddress,
             long sentNanos) {}
 
-    static void onPartSent(Device first, ExportHistory director) {
-        director.backoff.onTry(first.policy.keyOf(first.address));
-    }
-
     /// @param repeated its Devices that were refused before
     /// @param directors all of the service
     static void onAccepted(SharedRequest request, List<Device> repeated, List<ExportHistory> directors, long nowNanos) {
@@ -434,7 +443,9 @@ final class RefusalPolicy {
         }
         var refusal = new Refusal(director, answer, devices.size() * request.eventLoops, request.messages, nowNanos);
         boolean repeats = false;
+        boolean wasClear = true;
         for (var device : devices) {
+            wasClear &= device.policy.standing(device.address).state instanceof Clear;
             device.policy.onRefusedWithOthers(device.address, request, refusal);
             repeats |= device.policy.repeats(device.address);
         }
@@ -444,7 +455,7 @@ final class RefusalPolicy {
         if (repeats) {
             // All Devices pause, unless a request that was in flight beside this one has just made room.
             boolean asked = answer.waitMillis() >= 0;
-            long usualNanos = director.hasAcceptedSince(request.sentNanos) ? 0 : ExportTimes.WAIT;
+            long usualNanos = director.hasAcceptedSince(request.sentNanos) ? 0 : director.repeatPauseNanos(nowNanos);
             long nanos = answer.waitNanos(usualNanos, ExportTimes.SHARED_RETRY_AFTER_MAX);
             if (counts || nanos > 0) {
                 director.budget.pause(nanos, asked, nowNanos);
@@ -453,6 +464,10 @@ final class RefusalPolicy {
         }
         if (counts) {
             director.backoff.onRefused(answer.code(), false, nowNanos);
+            if (!request.extra && wasClear && refusal.continuesPushBacks()) {
+                // Without this pause, Devices that were not refused yet would keep up the rate of full batches.
+                director.budget.pause(director.backoff.pauseLeftNanos(nowNanos), false, nowNanos);
+            }
         }
         return answer.blamesDirector() ? Action.LEAVE_DIRECTOR : Action.CONTINUE;
     }
@@ -522,7 +537,7 @@ final class RefusalPolicy {
 
         /// Returns the most messages in its request. A try in a long outage has only one.
         int begin(long nowNanos) {
-            int limit = director.backoff.onTry(key) && !director.isWorking(nowNanos) ? 1 : Integer.MAX_VALUE;
+            int limit = director.backoff.isRepeatInOutage(key) && !director.isWorking(nowNanos) ? 1 : Integer.MAX_VALUE;
             var search = searches.get(device);
             if (search != null) {
                 search.onFirstMessage(firstStamp);
@@ -558,6 +573,10 @@ final class RefusalPolicy {
             }
             noteRefusal(device, refusal);
             if (repeats(device)) {
+                if (refusal.followsNoAcceptance()) {
+                    // Checks are repeated Device by Device, so only the tries of an outage limit their number.
+                    director.backoff.onRefused(answer.code(), false, nowNanos);
+                }
                 return repeat(answer, nowNanos);
             }
             long sinceNanos = refusedSince(nowNanos);

@@ -121,17 +121,14 @@ abstract class RequestSequence {
     private void onAnswer(
             LogExporter.Answer answer, Consumer<Sent> onAccepted, BiConsumer<Sent, LogExporter.Answer> onRefused) {
         var sent = takeInFlight();
+        int bytes = merged == null ? sent.bytes : merged.bytes();
         if (extra) {
             history.budget.onExtraAnswered(answer.pushesBack(), callbacks.nowNanos());
         } else if (answer.accepts() && (merged == null || merged.reports(this))) {
-            history.budget.onFullBatchAccepted(callbacks.nowNanos());
+            history.onFullBatchAccepted(bytes, callbacks.nowNanos());
         }
         if (answer.accepts()) {
-            history.onAccepted(
-                    sent.nanos,
-                    merged == null ? sent.bytes : merged.bytes(),
-                    answer.mayHideRejections(),
-                    callbacks.nowNanos());
+            history.onAccepted(sent.nanos, bytes, answer.mayHideRejections(), callbacks.nowNanos());
             confirm(sent, answer);
             onAccepted.accept(sent);
             return;
@@ -155,7 +152,7 @@ abstract class RequestSequence {
             any.queue.accounting.onExportRefused(cause(answer.code(), answer), blamed ? sent.onlyDevice : null);
         }
         if (sent.request.wasSent() && answer.outcome().fault != ExchangeOutcome.Fault.NONE) {
-
+            history.onRefused(answer.pushesBack(), answer.throttles());
             onRefused.accept(sent, answer);
         } else {
             fail(answer.code());

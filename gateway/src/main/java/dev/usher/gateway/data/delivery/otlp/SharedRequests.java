@@ -26,9 +26,6 @@ final class SharedRequests extends RequestSequence {
         if (part != null) {
             var body = fit(part, parts::addFirst);
             var repeated = part.devices(item -> extra || item.batch().wasTried());
-            if (extra) {
-                RefusalPolicy.onPartSent(repeated.getFirst(), history);
-            }
             send(part, body, sent -> onAccepted(sent, repeated), this::onRefused);
         }
     }

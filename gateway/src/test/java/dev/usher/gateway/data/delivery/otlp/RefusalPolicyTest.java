@@ -56,6 +56,21 @@ class RefusalPolicyTest implements RefusalPolicy.Backlog {
     }
 
     @Test
+    void retryAfterHoldsForTwentySecondsForSeveralDevicesAndInFullForOne() {
+        var answer = new LogExporter.Answer(ExchangeOutcome.THROTTLED, "status_429", 60_000, 0, null);
+        acceptOther(200);
+
+        RefusalPolicy.onRefused(batch(10), devices(10), answer, true, now);
+        assertThat(director.budget.isPaused(now + 20 * SECOND - 1)).isTrue();
+        now += 20 * SECOND;
+        assertThat(director.budget.isPaused(now)).isFalse();
+
+        attempt().onRefused(request(1), answer, FURTHER, now);
+        assertThat(policy.isHeldBack(FIRST, director, now + 60 * SECOND - 1)).isTrue();
+        assertThat(policy.isHeldBack(FIRST, director, now + 60 * SECOND)).isFalse();
+    }
+
+    @Test
     void onlyADirectorThatCanHideARejectionGetsChecks() {
         acceptOther(200);
         assertThat(policy.purposeOf(FIRST, director, now)).isNull();

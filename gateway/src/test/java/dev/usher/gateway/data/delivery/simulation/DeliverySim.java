@@ -34,6 +34,7 @@ class DeliverySim {
         "25114, the newest message of a Device moves before older ones",
         "26350, giving up what is unwritten",
         "30668, a new message behind a full window of refused ones",
+        "50705, a search after a long throttling of three Devices",
         "52991, a probe after another answer and then throttling",
         "60336, a spool that takes some returned batches",
         "78503, a retry at a Director that only gets one bad line",

@@ -75,6 +75,10 @@ class ExportRulesTest {
         delivery.otlp.RefusalPolicy$Standing.isWorthRepeating, 0, oneRefusalCausesNoRequestOfEachDevice 429 0
         delivery.otlp.RefusalPolicy$Standing.repeatMayHide, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
         delivery.otlp.RefusalPolicy$Standing.strikesOf, 0, aRepeatDoesNotHideAThrottledDeviceAmongFew
+        director.ExportBackoff.lacksTry,          0, aLimitThatCountsRefusedRequestsLocksNothingOut WEIGHTED_WINDOW 20 10 50 429 200 50000
+        director.ExportBudget.onLockoutEnded,     0, theFirstAcceptanceAfterPushBacksBringsNoBurst 503 75
+        director.ExportBudget.slowStartGapNanos,  0, theFirstAcceptanceAfterPushBacksBringsNoBurst 429 15
+        delivery.otlp.RefusalPolicy$Refusal.followsNoAcceptance, 0, theRateOfAllRequestsFallsWhileADirectorPushesBackOnEverything TCP 1000 true 503 204
         delivery.otlp.RefusalPolicy$Standing.startsAfresh, 0, oneSchedule 123
         delivery.otlp.RefusalPolicy$Standing.waitHasEnded, 0, oneSchedule 123
         """)

@@ -245,6 +245,107 @@ class LimitedDirectorSim {
         IntStream.range(0, schedules).forEach(this::oneSchedule);
     }
 
+    /// The first limit is the example in HAProxy's manual.
+    @ParameterizedTest
+    @CsvSource({"WEIGHTED_WINDOW, 20, 10, 50, 429, 200, 50000", "SLIDING_WINDOW, 100, 60, 200, 503, 204, 120000"})
+    void aLimitThatCountsRefusedRequestsLocksNothingOut(
+            Kind kind, int requests, int seconds, int devices, int refusal, int acceptance, int lagMillisMax) {
+        var store = new Store(RequestLimit.ofWindow(kind, requests, seconds), refusal, acceptance, 20, Outage.NONE);
+
+        audit(new Fleet(Transport.UDP_TO_TCP, devices, 10, 2, true), store, 60, lagMillisMax);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("simulations")
+    void theGatewayPassesWindowsThatCountRefusedRequestsInManySchedules() {
+        IntStream.range(0, Integer.getInteger("window.schedules", 60)).forEach(this::oneScheduleWithAWindow);
+    }
+
+    private void oneScheduleWithAWindow(int seed) {
+        var random = new SplittableRandom(seed);
+        var fleet = new Fleet(
+                random.nextBoolean() ? Transport.TCP : Transport.UDP_TO_TCP,
+                any(random, 1, 3, 10, 50, 300, 2000),
+                any(random, 10, 10, 100),
+                any(random, 1, 2, 64),
+                random.nextBoolean());
+        var kind = List.of(Kind.FIXED_WINDOW, Kind.WEIGHTED_WINDOW, Kind.SLIDING_WINDOW)
+                .get(random.nextInt(3));
+        int seconds = any(random, 1, 10, 10, 60);
+        var limit = RequestLimit.ofWindow(kind, seconds == 60 ? any(random, 30, 100) : any(random, 5, 20), seconds);
+        var store = new Store(limit, any(random, 429, 503), any(random, 200, 204), 20, Outage.NONE);
+
+        // A burst counts for up to two windows. Under a tight limit, the backlog then needs up to four pauses.
+        int lagMillisMax = 2 * 1000 * seconds + 4 * PAUSE_MILLIS_MAX;
+        assertThatCode(() -> audit(fleet, store, 150, lagMillisMax))
+                .as("seed %d: %s, %s", seed, fleet, store)
+                .doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TCP, 1000, true, 503, 204", "UDP_TO_TCP, 100, false, 429, 200"})
+    void theRateOfAllRequestsFallsWhileADirectorPushesBackOnEverything(
+            Transport transport, int devices, boolean spool, int refusal, int acceptance) {
+        var run = sendIntoPushBacks(new Fleet(transport, devices, 10, 2, spool), refusal, acceptance, 130);
+
+        assertThat(requestsBetween(run, 15, 30)).isLessThan(150);
+        assertThat(requestsBetween(run, 30, 70)).isLessThan(50);
+        assertThat(requestsBetween(run, 70, 130)).isBetween(1L, 25L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 15", "503, 75"})
+    void theFirstAcceptanceAfterPushBacksBringsNoBurst(int refusal, int requestsMax) {
+        var fleet = new Fleet(Transport.TCP, 300, 10, 2, true);
+        var run = sendIntoPushBacks(fleet, refusal, 204, 40);
+        int stored = run.stored.size();
+        run.status = _ -> 204;
+        for (int second = 0; second <= 30 && run.stored.size() == stored; second++) {
+            send(run, fleet, 1);
+        }
+        send(run, fleet, 4);
+        run.pass(3);
+
+        run.assertValidArrived();
+        assertThat(run.requests)
+                .filteredOn(each -> each.status() == 204 && each.millis() > OUTAGE_START_MILLIS)
+                .hasSizeLessThan(requestsMax);
+    }
+
+    @Test
+    void aSlowStartHoldsUpNoLargeBatchesAndEnds() {
+        var fleet = new Fleet(Transport.TCP, 100, 10, 1, false);
+        var run = sendIntoPushBacks(fleet, 429, 200, 40);
+        run.status = _ -> 200;
+        run.pass(45);
+
+        run.send(0, 30_000);
+        run.pass(3);
+        run.assertValidArrived();
+
+        run.pass(300);
+        for (int i = 0; i < 3; i++) {
+            run.send(0, 1);
+            run.world.time.pass(300);
+            run.assertValidArrived();
+        }
+    }
+
+    /// The Director pushes back on everything from the tenth second on.
+    private static ScriptedExports sendIntoPushBacks(Fleet fleet, int refusal, int acceptance, int seconds) {
+        var ample = new RequestLimit(Kind.REQUESTS, 10_000, 10_000);
+        var run = start(fleet, new Store(ample, refusal, acceptance, 20, new Outage(refusal, 1000 * seconds)));
+        send(run, fleet, seconds);
+        return run;
+    }
+
+    private static long requestsBetween(ScriptedExports run, int firstSecond, int endSecond) {
+        return run.requests.stream()
+                .filter(each -> each.millis() >= 1000L * firstSecond && each.millis() < 1000L * endSecond)
+                .count();
+    }
+
     private static Fleet anyFleet(RandomGenerator random) {
         int devices = any(random, 1, 3, 10, 40, 200, 2000);
         return new Fleet(
