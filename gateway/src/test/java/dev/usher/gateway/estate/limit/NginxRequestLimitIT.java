@@ -90,7 +90,7 @@ class NginxRequestLimitIT {
 
     private WatchedGateway start(@Nullable Release release, boolean spools, Conditions conditions) throws IOException {
         var home = Files.createDirectory(folder.resolve(Integer.toString(gateways.size())));
-        var store = new LimitedStore(home, conditions.requestRate, conditions.refusal, conditions.success);
+        var store = LimitedStore.behindNginx(home, conditions.requestRate, conditions.refusal, conditions.success);
         gateways.add(new WatchedGateway(home, release, spools, store));
         return gateways.getLast();
     }

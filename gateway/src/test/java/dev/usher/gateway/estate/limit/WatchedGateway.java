@@ -117,7 +117,7 @@ final class WatchedGateway implements AutoCloseable {
                 .orElseThrow();
     }
 
-    String describe(int sent) throws IOException {
+    String describe(int sent) {
         long spooled = sum("usher_spool_messages");
         return "%s: %d lost (%d in the receive buffer), %d still spooled, %d set aside, last backlog %d, %s"
                 .formatted(
@@ -131,9 +131,13 @@ final class WatchedGateway implements AutoCloseable {
     }
 
     void assertKeptUp(SoftAssertions softly, int sent, int backlogMax) {
+        assertDelivered(softly, sent);
+        softly.assertThat(lastBacklog()).as("%s: backlog %s", name, backlogs).isLessThanOrEqualTo(backlogMax);
+    }
+
+    void assertDelivered(SoftAssertions softly, int sent) {
         softly.assertThat(missing(sent)).as("%s: missing messages", name).isZero();
         softly.assertThat(asideMax).as("%s: messages set aside", name).isZero();
-        softly.assertThat(lastBacklog()).as("%s: backlog %s", name, backlogs).isLessThanOrEqualTo(backlogMax);
         softly.assertThat(causesWithDevice)
                 .as("%s: findings that name a Device", name)
                 .isEmpty();

@@ -1,4 +1,4 @@
-/// Runs gateways with many Devices before a real nginx that limits their requests.
+/// Runs gateways with many Devices before a real nginx or HAProxy that limits their requests.
 @NullMarked
 package dev.usher.gateway.estate.limit;
 
