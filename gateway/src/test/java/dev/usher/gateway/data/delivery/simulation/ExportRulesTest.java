@@ -69,7 +69,7 @@ class ExportRulesTest {
         director.ExportBudget.isLimited,          0, twoThousandDevicesPassALimitOfFiftyRequestsASecond 429 204 true
         director.ExportHistory.onThrottledForGood, 0, aBacklogPassesALimitWhoseBurstIsLessThanAFullBatch TCP 200 true 20000
         delivery.otlp.RefusalPolicy$Standing.ignores, 0, aBadLineAtATightLimitDelaysTheOthersLittle UDP_TO_TCP 429 2
-        director.ExportHistory.onSizeIrrelevant,  0, oneSchedule 118
+        director.ExportHistory.onSizeIrrelevant,  0, oneSchedule 432
         director.ExportBudget.onPushedBackAlone,  0, oneSchedule 88
         delivery.otlp.RefusalPolicy.devicesMax,   1, oneBadLineCausesNoRequestOfEachDevice
         delivery.otlp.RefusalPolicy$Standing.isWorthRepeating, 0, oneRefusalCausesNoRequestOfEachDevice 429 0
