@@ -61,8 +61,7 @@ public final class EventLoopFactory {
     }
 
     /// Uses the platform's native transport (epoll). Vert.x reads no files of the class path here. Its resolver for
-    /// them
-    /// is turned off, because that creates a temporary folder and so fails with a read-only root.
+    /// them is turned off, because that creates a temporary folder and so fails with a read-only root.
     private static VertxOptions options(int eventLoops) {
         return new VertxOptions()
                 .setPreferNativeTransport(true)

@@ -7,9 +7,8 @@ import java.util.Arrays;
 ///
 /// The estimate is the shortest of the last few closes, because many servers look for idle connections only once a
 /// second. A restart closes connections of any age, so a connection that is seen to stay open longer raises the
-/// estimate
-/// again. *Thread-safe:* all event loops learn together; changes are synchronised, and a request costs one volatile
-/// read.
+/// estimate again. *Thread-safe:* all event loops learn together; changes are synchronised, and a request costs one
+/// volatile read.
 public final class ObservedIdleTime {
 
     /// The estimate while no short time is known.

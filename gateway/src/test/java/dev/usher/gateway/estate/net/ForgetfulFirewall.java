@@ -3,8 +3,7 @@ package dev.usher.gateway.estate.net;
 import java.util.List;
 
 /// Drops the packets of single TCP connections in one node, as a firewall does that has forgotten them. Neither end
-/// gets
-/// a reset, and new connections work.
+/// gets a reset, and new connections work.
 public record ForgetfulFirewall(NamespaceNetwork network, String node) {
 
     private static final String TABLE = """
