@@ -69,8 +69,9 @@ class RequestSenderIT {
         assertThat(requests).containsExactly("GET /a on 1", "GET /b on 1", "GET /last on 2", "GET /c on 3");
     }
 
+    /// The JDK's client repeats the read: once on JDK 25, and until its limit of five attempts on JDK 27.
     @Test
-    void anUnansweredReadIsRepeatedOnceAndAChangeNever() throws IOException {
+    void anUnansweredReadIsRepeatedAndAChangeNever() throws IOException {
         try (var server = serve("localhost", "TLSv1.3", "x25519");
                 var client = client("localhost", server, authority)) {
             for (var method : List.of("GET", "POST")) {
@@ -81,8 +82,10 @@ class RequestSenderIT {
             }
         }
 
-        assertThat(requests)
-                .containsExactly("GET /a on 1", "GET /cut on 1", "GET /cut on 2", "GET /a on 3", "POST /cut on 4");
+        var expected = Runtime.version().feature() == 25
+                ? "GET /a on 1, GET /cut on 1, GET /cut on 2, GET /a on 3, POST /cut on 4"
+                : "GET /a on 1, GET /cut on 1(, GET /cut on [2-5]){1,4}, GET /a on \\d, POST /cut on \\d";
+        assertThat(String.join(", ", requests)).matches(expected);
     }
 
     @Test
