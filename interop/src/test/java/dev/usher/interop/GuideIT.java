@@ -181,7 +181,8 @@ class GuideIT {
 
     /// Starts a shell in an empty home folder, with the packaged `usher` on its path and without `JAVA_HOME`.
     private GuideShell newShell() throws IOException {
-        var shell = new GuideShell(folder, PackagedTree.launcher().resolveSibling(".").normalize());
+        var shell = new GuideShell(
+                folder, PackagedTree.launcher().resolveSibling(".").normalize());
         shell.run("export PATH=\"$PWD:$PATH\"; unset JAVA_HOME; cd");
         return shell;
     }
