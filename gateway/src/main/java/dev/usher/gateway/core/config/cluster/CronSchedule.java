@@ -89,7 +89,7 @@ public final class CronSchedule {
     /// Replaces `SUN` by 0, except where it ends a range that begins on another day. The library reads `SUN` as 7, and
     /// would refuse `SUN-THU`.
     private static String withSundayAsZero(String days) {
-        return days.replaceAll("(?i)(?<!-)SUN(-SUN)?", "0");
+        return days.replaceAll("(?i)(?<![^,])SUN(-SUN)?(?![^-,/])", "0");
     }
 
     /// When it is due next in `zone`, strictly after `moment`; empty when no such day exists.
