@@ -1,6 +1,8 @@
 package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.exchange.AuthenticatedExchange;
+import dev.usher.gateway.core.exchange.ExchangeOutcome.Fate;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.model.TokenTraffic;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the requests, bytes and senders of each token until [TokenUsageCollector] takes them, and charges the bytes
 /// to the token's limit and to its tenant. Only the first use of a token allocates. *Confined to one event loop.*
@@ -23,6 +26,13 @@ public final class EventLoopTokenTraffic {
         private final List<IpAddress> senders = new ArrayList<>(1);
         private long requests;
         private long bytes;
+
+        /// The counters of the token's tenant in `tenantCluster`. They are kept here until `tenantKeptUntilNanos`,
+        /// because looking them up for each request costs about 2 % more CPU time with 1,000 tenants.
+        private TenantUsage.@Nullable Counts tenant;
+
+        private @Nullable ClusterName tenantCluster;
+        private long tenantKeptUntilNanos;
 
         public TokenTraffic toTraffic(long nowMillis) {
             return new TokenTraffic(
@@ -44,12 +54,14 @@ public final class EventLoopTokenTraffic {
         if (token == null) {
             return false;
         }
-        tenants.countBytes(exchange, bytes, nowNanos);
+        var counted = counts.get(token);
+        if (bytes > 0) {
+            tenantOf(exchange, token, counted, nowNanos).addBytes(bytes);
+        }
         if (token.jwt() != null) {
             // A JWT has no row in the store in which its traffic could be counted.
             return limiter.charge(token, bytes, nowNanos);
         }
-        var counted = counts.get(token);
         if (counted == null) {
             counted = new Counts();
             if (counts.size() < TokenUsageProvider.COUNTED_TOKENS_MAX) {
@@ -63,6 +75,33 @@ public final class EventLoopTokenTraffic {
             counted.senders.add(source);
         }
         return limiter.charge(token, bytes, nowNanos);
+    }
+
+    /// Counts an ended request for its tenant, under its `fate`. A request without a token is not counted.
+    void countForTenant(AuthenticatedExchange exchange, Fate fate, long nowNanos) {
+        var token = exchange.token();
+        if (token != null) {
+            tenantOf(exchange, token, counts.get(token), nowNanos).addRequest(fate);
+        }
+    }
+
+    /// Returns the counters of the exchange's tenant.
+    ///
+    /// @param counted the counts of the exchange's `token`; null if the token has none
+    private TenantUsage.Counts tenantOf(
+            AuthenticatedExchange exchange, Token token, @Nullable Counts counted, long nowNanos) {
+        var cluster = exchange.routed().cluster().name();
+        if (counted == null) {
+            return tenants.countsOf(cluster, token, nowNanos);
+        }
+        if (counted.tenant == null
+                || !cluster.equals(counted.tenantCluster)
+                || nowNanos - counted.tenantKeptUntilNanos >= 0) {
+            counted.tenant = tenants.countsOf(cluster, token, nowNanos);
+            counted.tenantCluster = cluster;
+            counted.tenantKeptUntilNanos = counted.tenant.keptUntilNanos();
+        }
+        return counted.tenant;
     }
 
     /// Returns the counts of each token since the previous call, and starts afresh. Another thread can then do

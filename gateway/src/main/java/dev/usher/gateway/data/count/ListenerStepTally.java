@@ -53,8 +53,8 @@ public final class ListenerStepTally {
             return;
         }
         var pair = routed == null ? pair(null) : pairOf(routed);
-        pair.in.add(count, bytes);
-        pair.served.add(count, bytes);
+        pair.served += count;
+        pair.servedBytes += bytes;
         if (count > 0) {
             pair.servedTenants.add(token);
         }
@@ -82,7 +82,7 @@ public final class ListenerStepTally {
     ///     taken data from it before or because of the upload itself
     void onFailed(Trouble trouble, IpAddress source, @Nullable Token token, long bytes, boolean known) {
         var pair = pair(trouble.ofSenders());
-        pair.in.add(1, bytes);
+        pair.failed.add(1, bytes);
         (trouble.lost() ? pair.lost : pair.refused).add(1, bytes);
         var occurrences = of(trouble);
         occurrences.add(1, known || token != null ? 1 : 0, source);

@@ -13,8 +13,16 @@ public final class PairTally {
     /// The wait, in nanoseconds, from which queued messages count as held up.
     private static final long HELD_NANOS = Duration.ofSeconds(1).toNanos();
 
-    public final HeavyHitters.Counts in = new HeavyHitters.Counts();
-    public final HeavyHitters.Counts served = new HeavyHitters.Counts();
+    /// The requests, connections or messages that the gateway has accepted, and their bytes. They are plain
+    /// fields, because each further object that a request touches misses the processor's cache when there are
+    /// hundreds of pairs.
+    public long served;
+
+    public long servedBytes;
+
+    /// The traffic that arrived and was not served. It is also counted as refused or as lost.
+    public final HeavyHitters.Counts failed = new HeavyHitters.Counts();
+
     public final HeavyHitters.Counts refused = new HeavyHitters.Counts();
     public final HeavyHitters.Counts lost = new HeavyHitters.Counts();
 
@@ -92,8 +100,9 @@ public final class PairTally {
     }
 
     public void addAll(PairTally other) {
-        in.add(other.in.count(), other.in.bytes());
-        served.add(other.served.count(), other.served.bytes());
+        served += other.served;
+        servedBytes += other.servedBytes;
+        failed.add(other.failed.count(), other.failed.bytes());
         refused.add(other.refused.count(), other.refused.bytes());
         lost.add(other.lost.count(), other.lost.bytes());
         servedTenants.addAll(other.servedTenants);

@@ -14,7 +14,7 @@ import java.util.Objects;
 /// Counts the HTTP exchanges of one listener. One call at the end of an exchange updates the metrics, the
 /// totals of its cluster and tenant, the troubles of the current measuring step, and the figures of its sender.
 /// *Confined to one event loop.*
-public record RequestCounter(ListenerMeters meters, LoopTallies tallies, TenantUsage tenants) {
+public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLoopTokenTraffic tokens) {
     /// The nanoseconds for which a complete request with a body must have waited for an answer, at the end of a
     /// measuring step, to count as held up by its Director.
     static final long LATE_NANOS = Duration.ofSeconds(3).toNanos();
@@ -85,7 +85,7 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, TenantU
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
         var admission = request.admission();
         if (admission != null) {
-            tenants.countRequest(admission, fate, request.startedNanos() + request.totalNanos());
+            tokens.countForTenant(admission, fate, request.startedNanos() + request.totalNanos());
         }
         long bytes = request.takeNewBytes(request.bytesIn());
         if (fate != ExchangeOutcome.Fate.DELIVERED) {

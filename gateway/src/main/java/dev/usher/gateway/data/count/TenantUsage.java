@@ -1,8 +1,8 @@
 package dev.usher.gateway.data.count;
 
-import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.ExchangeOutcome.Fate;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.status.MetricSource;
 import dev.usher.gateway.core.status.MetricWriter;
 import java.time.Duration;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /// Counts the requests and bytes of each tenant of each cluster, for Prometheus and the console. A tenant is the
 /// attribute `tenant` of a token, or else the token's name.
@@ -54,15 +53,29 @@ public final class TenantUsage implements MetricSource {
         public static final Sums NONE = new Sums(0, 0, 0);
     }
 
-    private static final class Counts {
+    /// The counters of one tenant in one cluster.
+    static final class Counts {
         /// The requests of each fate, and then the bytes. With many tenants, separate counters would each miss the
         /// processor's cache.
-        final AtomicLongArray values = new AtomicLongArray(BYTES + 1);
+        private final AtomicLongArray values = new AtomicLongArray(BYTES + 1);
 
-        volatile long usedNanos;
+        /// The time until which event loops may add to these counters without asking for them again.
+        private volatile long keptUntilNanos;
 
-        Counts(long nowNanos) {
-            usedNanos = nowNanos;
+        private Counts(long nowNanos) {
+            keptUntilNanos = nowNanos + PRECISION_NANOS;
+        }
+
+        long keptUntilNanos() {
+            return keptUntilNanos;
+        }
+
+        void addRequest(Fate fate) {
+            values.incrementAndGet(fate.ordinal());
+        }
+
+        void addBytes(long bytes) {
+            values.addAndGet(BYTES, bytes);
         }
     }
 
@@ -75,30 +88,9 @@ public final class TenantUsage implements MetricSource {
         this.sweptNanos = clockNanos.getAsLong();
     }
 
-    /// Counts an ended request for its tenant, under its `fate`. A request without a token is not counted.
-    void countRequest(AuthenticatedExchange exchange, Fate fate, long nowNanos) {
-        var counts = countsOf(exchange, nowNanos);
-        if (counts != null) {
-            counts.values.incrementAndGet(fate.ordinal());
-        }
-    }
-
-    /// Adds `bytes` to the tenant of an exchange for which a Director was chosen. An exchange without a token
-    /// is not counted.
-    void countBytes(AuthenticatedExchange exchange, long bytes, long nowNanos) {
-        var counts = bytes > 0 ? countsOf(exchange, nowNanos) : null;
-        if (counts != null) {
-            counts.values.addAndGet(BYTES, bytes);
-        }
-    }
-
-    /// Returns the counters of the exchange's tenant, or null if the exchange has no token.
-    private @Nullable Counts countsOf(AuthenticatedExchange exchange, long nowNanos) {
-        var token = exchange.token();
-        if (token == null) {
-            return null;
-        }
-        var cluster = exchange.routed().cluster().name();
+    /// Returns the counters of the tenant of `token` in `cluster`. The caller must ask again after
+    /// [Counts#keptUntilNanos], because the tenant counts as silent otherwise.
+    Counts countsOf(ClusterName cluster, Token token, long nowNanos) {
         var counts = tenants.get(new Key(cluster, token.tenant()));
         if (counts == null && places == TENANTS_MAX && nowNanos - sweptNanos < PRECISION_NANOS) {
             counts = tenants.get(new Key(cluster, OTHER));
@@ -106,8 +98,8 @@ public final class TenantUsage implements MetricSource {
         if (counts == null) {
             counts = add(new Key(cluster, token.tenant()), nowNanos);
         }
-        if (nowNanos - counts.usedNanos >= PRECISION_NANOS) {
-            counts.usedNanos = nowNanos;
+        if (nowNanos - counts.keptUntilNanos >= 0) {
+            counts.keptUntilNanos = nowNanos + PRECISION_NANOS;
         }
         return counts;
     }
@@ -126,7 +118,7 @@ public final class TenantUsage implements MetricSource {
     private synchronized void removeSilent(long nowNanos) {
         if (nowNanos - sweptNanos >= PRECISION_NANOS) {
             sweptNanos = nowNanos;
-            tenants.values().removeIf(counts -> nowNanos - counts.usedNanos > SILENCE_NANOS_MAX + PRECISION_NANOS);
+            tenants.values().removeIf(counts -> nowNanos - counts.keptUntilNanos > SILENCE_NANOS_MAX);
             places = (int) tenants.keySet().stream()
                     .filter(key -> !key.tenant.equals(OTHER))
                     .count();

@@ -194,22 +194,23 @@ final class PairRecorder {
 
     private static ListenerFlow exchangeFlow(PairTally tally) {
         var none = new Amount(0, 0);
-        return new ListenerFlow(
-                amount(tally.in), amount(tally.served), none, none, amount(tally.refused), amount(tally.lost));
+        var in = new Amount(tally.served + tally.failed.count(), tally.servedBytes + tally.failed.bytes());
+        var served = new Amount(tally.served, tally.servedBytes);
+        return new ListenerFlow(in, served, none, none, amount(tally.refused), amount(tally.lost));
     }
 
     private ListenerFlow messageFlow(Counted counted) {
         var tally = counted.tally;
         var change = counted.spool.change;
-        if (tally.served.count() > 0) {
-            messageBytes = (double) tally.served.bytes() / tally.served.count();
+        if (tally.served > 0) {
+            messageBytes = (double) tally.servedBytes / tally.served;
         }
         long dropped = tally.dropped + change.damaged() + change.abandoned() + change.evicted() + change.discarded();
         long rest = Math.max(0, tally.received - tally.relayed - dropped);
         long spooled = Math.clamp(change.messages(), 0, rest);
         var in = new Amount(
                 tally.received + counted.kernelDrops + tally.refused.count(),
-                tally.served.bytes() + counted.kernelDrops * messageBytes + tally.refused.bytes());
+                tally.servedBytes + counted.kernelDrops * messageBytes + tally.refused.bytes());
         return new ListenerFlow(
                 in,
                 messages(tally.relayed),

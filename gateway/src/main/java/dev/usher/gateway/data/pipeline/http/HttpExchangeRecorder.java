@@ -75,7 +75,7 @@ record HttpExchangeRecorder(
     }
 
     private RequestCounter counter() {
-        return new RequestCounter(connection.listener().meters, state.tallies, state.process.tenants);
+        return new RequestCounter(connection.listener().meters, state.tallies, state.tokenTraffic);
     }
 
     private void warnOfLoop(ServiceTarget service) {
