@@ -37,6 +37,11 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     private @Nullable DirectorSessions sessions;
 
     private boolean carriesMessages;
+
+    /// Whether a hung Director was passed over. If the request is then rejected, the client's connection is closed,
+    /// because the listener needs the room.
+    private boolean hasPassedOverHung;
+
     private @Nullable InFlightSlot slot;
     private @Nullable RejectionCause failure;
 
@@ -104,13 +109,12 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
         poolOf(service, index, http2, unusual).connect(timeouts.connect(), this);
     }
 
-    /// Treats a hung Director as if it had timed out, without sending it the request, and tries the next one. The
-    /// client's connection is closed after the answer, because the listener needs the room.
+    /// Treats a hung Director as if it had timed out, without sending it the request, and tries the next one.
     private void passOverHung(int index, DirectorRuntimeState director) {
         failure = RejectionCause.DIRECTOR_TIMEOUT;
         exchange.triedDirectors().add(index);
         exchange.summary().connectFailed(director, "not sent, as the Director hangs and the listener is nearly full");
-        exchange.client().closeAfterExchange();
+        hasPassedOverHung = true;
         tryNextDirector();
     }
 
@@ -199,9 +203,12 @@ public final class UpstreamConnector implements UpstreamConnectionPool.ConnectCa
     private void fallBackOrReject(RejectionCause cause) {
         if (cause.directorFailed() && hasTriedAll() && exchange.tryFallBack()) {
             tryNextDirector();
-        } else {
-            exchange.reject(cause);
+            return;
         }
+        if (hasPassedOverHung) {
+            exchange.client().closeAfterExchange();
+        }
+        exchange.reject(cause);
     }
 
     private boolean hasTriedAll() {

@@ -121,7 +121,11 @@ class HungClusterIT {
             waiting.close();
             awaitConnections(gateway, 1);
 
-            assertThat(connect(gateway).post("/a/quick", "x").body()).isEqualTo("healthy");
+            var sender = connect(gateway);
+            assertThat(sender.post("/a/quick", "x").body()).isEqualTo("healthy");
+            assertThat(sender.post("/a/quick", "x").body())
+                    .as("the next answer on the same connection")
+                    .isEqualTo("healthy");
         }
     }
 
@@ -139,15 +143,8 @@ class HungClusterIT {
                 assertThat(other.post("/a/quick", "x").status()).isEqualTo(200);
                 gateway.awaitPeriodicRun();
             }
-            connect(gateway);
-            gateway.awaitPeriodicRun();
-            gateway.awaitPeriodicRun();
 
-            release.countDown();
-
-            for (var client : waiting) {
-                assertThat(client.reply().status()).isEqualTo(200);
-            }
+            assertAnsweredAfterOneMoreConnection(gateway, waiting);
         }
     }
 
@@ -159,15 +156,8 @@ class HungClusterIT {
             gateway.passSilence(PAST_PATIENCE);
             var socket = connect(gateway).send(WebSocketFrames.request("/a/socket", ""));
             assertThat(socket.reply(true).status()).isEqualTo(101);
-            connect(gateway);
-            gateway.awaitPeriodicRun();
-            gateway.awaitPeriodicRun();
 
-            release.countDown();
-
-            for (var client : waiting) {
-                assertThat(client.reply().status()).isEqualTo(200);
-            }
+            assertAnsweredAfterOneMoreConnection(gateway, waiting);
         }
     }
 
@@ -183,6 +173,20 @@ class HungClusterIT {
             release.countDown();
 
             assertThat(sender.send("0\r\n\r\n").reply().status()).isEqualTo(200);
+        }
+    }
+
+    /// Opens the connection that makes a listener of [#LIMIT] nearly full, lets the gateway check its timeouts, and
+    /// expects that the Director can still answer all of `waiting`.
+    private void assertAnsweredAfterOneMoreConnection(TestGateway gateway, List<RawClient> waiting) throws IOException {
+        connect(gateway);
+        gateway.awaitPeriodicRun();
+        gateway.awaitPeriodicRun();
+
+        release.countDown();
+
+        for (var client : waiting) {
+            assertThat(client.reply().status()).isEqualTo(200);
         }
     }
 

@@ -31,14 +31,14 @@ public final class UnansweredRequests {
         var refusals = request.slot == null ? null : request.slot.endpoint().refusals;
         if (refusals != null && !refusals.accepts(nowNanos) && connection.isListenerShared()) {
             refusals.markHung(nowNanos);
-        } else if (!clientLeft || !hasDirectorWholeRequest(request)) {
+        } else if (!clientLeft || !isFullySent(request)) {
             return;
         }
         request.client.closeAfterExchange();
         request.onTimeout(RejectionCause.DIRECTOR_TIMEOUT, false);
     }
 
-    private static boolean hasDirectorWholeRequest(HttpExchange request) {
+    private static boolean isFullySent(HttpExchange request) {
         return request.isRequestComplete() && request.director != null && request.director.pendingBytes() == 0;
     }
 
