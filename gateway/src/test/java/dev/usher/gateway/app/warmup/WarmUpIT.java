@@ -173,7 +173,7 @@ class WarmUpIT {
     void aGatewayStartsAlthoughItsWarmUpFails() {
         try (var gateway = start(folder.resolve("missing"), "").awaitReady()) {
             awaitStartLine(gateway);
-            assertThat(gateway.process().output()).contains("warm-up not finished", "NoSuchFileException");
+            assertThat(gateway.process().output()).contains("warm-up not finished", "expected: a writable folder");
         }
     }
 
