@@ -52,6 +52,10 @@ public final class SyslogExportTimes {
     /// outage of push-backs is a lockout.
     public static final long LASTING_LONG = seconds(12);
 
+    /// How long a replay waits for a Device whose last request got no answer, once a later request was accepted.
+    /// A replay moves a Device that has delayed it for 10 s, so the Device then moves before it is sent again.
+    public static final long OVERTAKEN = seconds(11);
+
     /// The longest gap between refusals, or between shortages of permits, at which they still count as continuous.
     /// Without a spool, it is also how long a shortage may keep Devices waiting for a solo request.
     public static final long GAP = seconds(5);

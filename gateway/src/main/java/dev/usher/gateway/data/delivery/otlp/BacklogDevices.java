@@ -52,6 +52,25 @@ final class BacklogDevices implements RefusalPolicy.Backlog {
                 : null;
     }
 
+    /// Whether the backlog's request may be abandoned before `messages.confirm_timeout`: it replays a Device whose
+    /// last request got no answer either, and that Device could move to a queue where it has the whole timeout.
+    boolean mayAbandonEarly() {
+        var device = backlog.owner().source();
+        return device != null
+                && replayed != null
+                && policy.wasUnanswered(device)
+                && replayed.canMoveFromMainQueue(device);
+    }
+
+    /// Notes that the backlog's request waits for its answer, although a later request was accepted. That counts as
+    /// a delay by the Device if its last request got no answer without other Devices in it.
+    void onOvertaken(long nowNanos) {
+        var device = backlog.owner().source();
+        if (device != null && policy.wasUnansweredAlone(device)) {
+            policy.onDelayed(nowNanos);
+        }
+    }
+
     /// Whether more messages wait, in the backlog or in the replayed queue, behind those that are in an export.
     boolean hasMore() {
         return queue.waitingBytes() > 0 || replayed != null && replayed.hasUnread();

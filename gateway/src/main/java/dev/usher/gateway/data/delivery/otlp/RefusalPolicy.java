@@ -967,6 +967,12 @@ final class RefusalPolicy {
         return standing(device).state instanceof Suspect && !mayBeLimit;
     }
 
+    /// Whether the last refusal of `device` was a timeout, of a request with or without other Devices.
+    boolean wasUnanswered(IpAddress device) {
+        var last = standing(device).last;
+        return last != null && last.answer.isTimeout();
+    }
+
     /// Whether the last refusal of `device` was a timeout of a request without other Devices, so that its next
     /// request is likely to get no answer either.
     boolean wasUnansweredAlone(IpAddress device) {

@@ -267,6 +267,12 @@ abstract class RequestSequence {
         return inFlight == null ? 0 : callbacks.nowNanos() - inFlight.nanos;
     }
 
+    /// Whether one of `directors` has accepted a request that was sent no earlier than the one in flight.
+    final boolean isOvertakenAt(List<SyslogExportHistory> directors) {
+        var sent = inFlight;
+        return sent != null && directors.stream().anyMatch(each -> each.hasAcceptedSince(sent.nanos));
+    }
+
     final long unsentNanos() {
         return inFlight != null && inFlight.request.isInProcess() ? stalledNanos() : 0;
     }

@@ -4,6 +4,7 @@ import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.data.delivery.queue.MessageBatch;
 import dev.usher.gateway.data.delivery.queue.Transfer;
 import dev.usher.gateway.data.director.EndpointHealth;
+import dev.usher.gateway.data.director.SyslogExportTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,10 @@ final class SyslogExportShare implements Transfer {
     private final Runnable wake;
     private final long begunNanos;
     private @Nullable SyslogExport export;
+
+    /// Since when a request of this share has waited although a later one was accepted; null if none does, or if
+    /// the share may not be abandoned for that.
+    private @Nullable Long overtakenNanos;
 
     SyslogExportShare(
             SyslogExportLanes.Key key,
@@ -89,9 +94,27 @@ final class SyslogExportShare implements Transfer {
 
     @Override
     public void check(long nowNanos) {
-        if (progress.isOpen()) {
-            progress.queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos());
+        long stalledNanos = progress.isOpen() ? stalledNanos() : 0;
+        if (stalledNanos == 0) {
+            overtakenNanos = null;
+            return;
         }
+        // A Director that accepts later requests does not hang, so the status must not say so.
+        if (progress.sequences.stream().noneMatch(each -> each.isOvertakenAt(List.of(each.history)))) {
+            progress.queue.accounting.onAwaitingAnswer(endpoint().director(), stalledNanos);
+        }
+        if (progress.devices.mayAbandonEarly()
+                && progress.sequences.stream().anyMatch(each -> each.isOvertakenAt(each.histories()))) {
+            overtakenNanos = Objects.requireNonNullElse(overtakenNanos, nowNanos);
+            progress.devices.onOvertaken(nowNanos);
+        } else {
+            overtakenNanos = null;
+        }
+    }
+
+    @Override
+    public boolean blocksReplay() {
+        return overtakenNanos != null && callbacks.nowNanos() - overtakenNanos >= SyslogExportTimes.OVERTAKEN;
     }
 
     @Override

@@ -30,6 +30,9 @@ public interface ReplayedQueue {
     /// Whether messages that stay refused have to be dropped, because the spool has no room to set them aside.
     boolean lacksRoom();
 
+    /// Whether this is a target's main queue, and the messages of `device` can move from it to another queue now.
+    boolean canMoveFromMainQueue(IpAddress device);
+
     boolean canSetAside();
 
     void setAside(List<SpoolBatch> batches);

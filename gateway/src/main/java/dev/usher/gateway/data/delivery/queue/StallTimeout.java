@@ -34,6 +34,8 @@ record StallTimeout(
             transfer.onTimeout();
             callbacks.onDirectorStalled(transfer.endpoint());
             backlog.leave(true, "it did not read its messages within messages.confirm_timeout");
+        } else if (transfer.blocksReplay()) {
+            backlog.leave(false, "it did not answer, while later messages were accepted");
         } else if (spools && stalledNanos >= Transfer.STALL_NANOS_MAX
                 || stuck && backlog.receipt().isByteStream()) {
             backlog.leave(false, "it was too slow, so its messages were spooled");

@@ -104,6 +104,12 @@ public interface Transfer {
     /// @param urgent whether to stop waiting also for a Director that has closed connections before
     void endIfUnanswered(boolean urgent);
 
+    /// Whether the backlog should abandon this replayed transfer, because it gets no answer while Directors accept
+    /// later requests. The spool can delete nothing behind it meanwhile. Always false for TCP.
+    default boolean blocksReplay() {
+        return false;
+    }
+
     /// Called when the Director has given no receipt in time, just before [#leave].
     default void onTimeout() {}
 

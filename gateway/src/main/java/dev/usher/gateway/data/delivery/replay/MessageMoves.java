@@ -47,10 +47,16 @@ final class MessageMoves implements ReplayedQueue {
         if (backlog.isIdle() || backlog.receipt().isByteStream()) {
             return false;
         }
-        return rules.isMoveDue(device, backlog, full, finishing)
-                && !lacksRoom()
-                && sideQueues.canMove(queue)
-                && rules.hasQueueFor(device, finishing);
+        return rules.isMoveDue(device, backlog, full, finishing) && canMove(device, finishing);
+    }
+
+    private boolean canMove(IpAddress device, boolean finishing) {
+        return !lacksRoom() && sideQueues.canMove(queue) && rules.hasQueueFor(device, finishing);
+    }
+
+    @Override
+    public boolean canMoveFromMainQueue(IpAddress device) {
+        return queue.id instanceof QueueName.Main && canMove(device, false);
     }
 
     /// Whether `backlog` can neither be sent nor moved for now, so that a listener that ends gains nothing by

@@ -27,6 +27,8 @@ class ExportRulesTest {
         director.SyslogExportBudget.onShortage,              0, newDevicesDoNotWaitLongForRequestsOfTheirOwn
         delivery.otlp.RefusalPolicy.waitsForPermit,     0, withASpoolManyDevicesWaitForAnAnswerThatHidesNothing
         delivery.otlp.RefusalPolicy.onUnanswered,      0, aLineThatGetsNoAnswerHoldsUpNoOtherDevice
+        delivery.otlp.SyslogExportShare.blocksReplay,  0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
+        delivery.otlp.BacklogDevices.onOvertaken,      0, aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool TCP 1 3
         delivery.otlp.RefusalPolicy.wasUnansweredAlone, 0, fourDevicesThatGetNoAnswerLeaveRoomForTheOthers
         delivery.otlp.DeviceStandings.wasLatelySetAside, 0, aDeviceThatKeepsSendingBadLinesSpoilsNoFurtherSharedRequests
         director.SyslogExportHistory.isTransient,            0, randomRefusalsLoseNothing 400 60 0

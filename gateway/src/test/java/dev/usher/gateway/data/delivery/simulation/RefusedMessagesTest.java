@@ -72,6 +72,42 @@ class RefusedMessagesTest {
         assertThat(run.longestDelayMillis(device -> device == 1)).isLessThan(30_000);
     }
 
+    /// The spool deletes in order, so delivered messages stay in it while an earlier one awaits its answer.
+    @ParameterizedTest
+    @CsvSource({"TCP, 1, 3", "UDP_TO_TCP, 2, 3", "TCP, 2, 80"})
+    void aDeviceThatGetsNoAnswerKeepsNothingOfTheOthersInTheSpool(Transport transport, int directors, int devices) {
+        var run = withSpool(transport, directors);
+        run.answerMillis = 200;
+        run.refuseBadWith(-1);
+        run.sendFor(2, devices, 1);
+
+        for (int second = 0; second < 60; second++) {
+            run.bad.addAll(run.send(0, 1));
+            IntStream.range(1, devices).forEach(device -> run.send(device, 2));
+            run.pass(1);
+        }
+        run.pass(2);
+
+        run.assertValidArrived();
+        assertThat(run.ledger().spooled()).isEqualTo(run.bad.size());
+    }
+
+    /// A request that is only slow must not be given up again and again.
+    @Test
+    void aDeviceWhoseRequestsAreSlowIsDeliveredBesideQuickOnes() {
+        var run = withSpool(TCP, 1);
+        run.status = messages -> {
+            run.answerMillis = messages.stream().anyMatch(each -> each.device == 0) ? 25_000 : 20;
+            return 200;
+        };
+
+        run.sendFor(60, 3, 1);
+        run.pass(120);
+
+        assertThat(run.ledger().confirmed()).isEqualTo(run.valid().size());
+        assertThat(run.repeats()).isLessThan(run.valid().size());
+    }
+
     /// The Devices send at different times, so each one's request would take another of the four places.
     @Test
     void fourDevicesThatGetNoAnswerLeaveRoomForTheOthers() {
@@ -310,7 +346,7 @@ class RefusedMessagesTest {
         run.refuseBadWith(-1);
         run.bad.addAll(run.send(0, 1));
 
-        run.sendFor(200, 2, 1);
+        run.sendFor(210, 2, 1);
 
         run.assertValidArrived();
         assertThat(run.ledger().spooled()).isEqualTo(1);
