@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.count;
 
 import dev.usher.gateway.core.config.listener.ListenerSettings.TokenRequirement;
+import dev.usher.gateway.core.exchange.AuthenticatedExchange;
 import dev.usher.gateway.core.exchange.ExchangeOutcome;
 import dev.usher.gateway.core.exchange.GrpcStatus;
 import dev.usher.gateway.core.exchange.RejectionCause;
@@ -10,6 +11,7 @@ import dev.usher.gateway.core.verdict.TrafficUnit;
 import dev.usher.gateway.core.verdict.Trouble;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the HTTP exchanges of one listener. One call at the end of an exchange updates the metrics, the
 /// totals of its cluster and tenant, the troubles of the current measuring step, and the figures of its sender.
@@ -83,9 +85,9 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         }
         var fate = request.fate();
         Objects.requireNonNull(exchanges.fates.get(fate)).increment();
-        var admission = request.admission();
-        if (admission != null) {
-            tokens.countForTenant(admission, fate, request.startedNanos() + request.totalNanos());
+        var ofTenant = withValidToken(request);
+        if (ofTenant != null) {
+            tokens.countForTenant(ofTenant, fate, request.startedNanos() + request.totalNanos());
         }
         long bytes = request.takeNewBytes(request.bytesIn());
         if (fate != ExchangeOutcome.Fate.DELIVERED) {
@@ -97,6 +99,13 @@ public record RequestCounter(ListenerMeters meters, LoopTallies tallies, EventLo
         if (export != null && export.takenUnsplit()) {
             tallies.of(meters.counts).onImpaired(trouble(true, Trouble.NOT_SPLIT, request), request.source(), 1);
         }
+    }
+
+    /// Returns the route and token of a request that has passed the token check, also if the token then lacked an
+    /// attribute. Returns null for any other request.
+    private static @Nullable AuthenticatedExchange withValidToken(CountedRequest request) {
+        var routed = request.cause() == RejectionCause.TOKEN_ATTRIBUTE_MISSING ? request.routed() : null;
+        return routed == null ? request.admission() : new AuthenticatedExchange(routed, request.token());
     }
 
     /// Counts an ended request as handed over or failed in its cluster's totals, and nowhere else. A request of

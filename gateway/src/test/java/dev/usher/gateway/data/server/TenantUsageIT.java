@@ -50,6 +50,18 @@ class TenantUsageIT {
     }
 
     @Test
+    void aValidTokenThatLacksAnAttributeCountsAsRefused() throws IOException {
+        var services = ", services: {default: {headers: {set: {X-Team: {token_attribute: team}}}}}";
+        try (var director = StubDirector.answering("d");
+                var gateway = start(director, token("a", "team: x") + ", " + token("b", ""), services)) {
+            assertThat(post(gateway, "b", "123")).isGreaterThan(400);
+
+            assertThat(seriesAboveZero(gateway))
+                    .containsExactly("usher_tenant_requests_total{cluster=\"a\",outcome=\"refused\",tenant=\"b\"} 1.0");
+        }
+    }
+
+    @Test
     void tenantsBeyondAThousandShareOneSeriesUntilSilentOnesGiveUpTheirPlaces() throws IOException {
         var tokens = IntStream.range(0, 1002).mapToObj(i -> token("t" + i, "")).collect(Collectors.joining(", "));
         try (var director = StubDirector.answering("d");
@@ -77,11 +89,15 @@ class TenantUsageIT {
     }
 
     private TestGateway start(StubDirector director, String tokens) throws IOException {
+        return start(director, tokens, "");
+    }
+
+    private TestGateway start(StubDirector director, String tokens, String ofCluster) throws IOException {
         return TestGatewayOptions.with()
                 .ticker(time)
                 .listener("target: {cluster: a}")
-                .clusters("[{name: a, directors: ['127.0.0.1:%d'], access: {tokens: {enabled: true, list: [%s]}}}]"
-                        .formatted(director.port(), tokens))
+                .clusters("[{name: a, directors: ['127.0.0.1:%d'], access: {tokens: {enabled: true, list: [%s]}}%s}]"
+                        .formatted(director.port(), tokens, ofCluster))
                 .start();
     }
 
