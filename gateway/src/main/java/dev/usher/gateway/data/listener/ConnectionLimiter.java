@@ -2,6 +2,7 @@ package dev.usher.gateway.data.listener;
 
 import dev.usher.gateway.core.config.listener.ListenerLimits;
 import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,13 +10,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Counts a listener's connections, in total and for each source address, against its limits. Requests that share a
-/// connection at the same time count like connections, as they cost as much. *Thread-safe.*
+/// connection at the same time count like connections, as they cost as much.
+///
+/// A closed connection keeps its place while its messages wait for a Director. If several clusters share the listener,
+/// such places count only against new connections of the clusters that hold them, so that a cluster which is down
+/// locks out no other. *Thread-safe.*
 public final class ConnectionLimiter {
 
     private volatile ListenerLimits limits;
     private final Predicate<IpAddress> isProxy;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<IpAddress, Integer> bySource = new ConcurrentHashMap<>();
+
+    /// The closed connections that [#addClosed] has counted, in all and by cluster. They are not part of `total`.
+    private final AtomicInteger closed = new AtomicInteger();
+
+    private final ConcurrentHashMap<ClusterName, Integer> closedByCluster = new ConcurrentHashMap<>();
 
     /// Creates a limiter without any counted connections.
     ///
@@ -62,6 +72,31 @@ public final class ConnectionLimiter {
         removeFromSource(source, count);
     }
 
+    /// Counts a closed connection whose messages wait for `cluster`, on a listener that several clusters share.
+    public void addClosed(IpAddress source, ClusterName cluster) {
+        closed.incrementAndGet();
+        closedByCluster.merge(cluster, 1, Integer::sum);
+        bySource.merge(source, 1, Integer::sum);
+    }
+
+    public void removeClosed(IpAddress source, ClusterName cluster) {
+        closed.decrementAndGet();
+        closedByCluster.computeIfPresent(cluster, (_, before) -> before == 1 ? null : before - 1);
+        removeFromSource(source, 1);
+    }
+
+    /// Whether a connection that is counted already must be refused, now that its `cluster` is known. That is so if
+    /// open and closed connections together exceed the limit, and the cluster has its share of the closed ones. The
+    /// clusters that have any share equally the places that the open connections leave.
+    public boolean isFullFor(ClusterName cluster) {
+        int left = limits.connections() - total.get();
+        if (closed.get() <= left) {
+            return false;
+        }
+        var own = closedByCluster.get(cluster);
+        return own != null && (long) own * closedByCluster.size() > left;
+    }
+
     /// Counts a connection, which was already added for a proxy, also for the client address that the proxy
     /// forwards.
     ///
@@ -80,7 +115,7 @@ public final class ConnectionLimiter {
 
     /// Whether the listener's number of connections is within a tenth of its limit.
     public boolean isNearlyFull() {
-        return total.get() >= limits.connections() - limits.connections() / 10;
+        return total.get() + closed.get() >= limits.connections() - limits.connections() / 10;
     }
 
     /// Whether the listener's number of connections, or the number from `source`, is within a tenth of its

@@ -152,6 +152,39 @@ class SharedListenerIT {
     }
 
     @Test
+    void closedConnectionsThatWaitForAClusterLockOutOnlyItsOwnDevices() throws IOException {
+        try (var gateway = start(TCP + ", limits: {connections: 2}", "", down())) {
+            for (int count = 1; count <= 2; count++) {
+                sendAndAwaitClose(gateway, BRANCH_SENDER, count);
+            }
+
+            sendAndAwaitClose(gateway, MAIN_SENDER, 3);
+            ConnectionFaults.await("the neighbour's message is sent", () -> gateway.messages(Count.RELAYED) == 1);
+
+            var finding = awaitFinding(gateway, each -> {
+                send(gateway, TCP, BRANCH_SENDER, 1);
+                return "connection_limit".equals(each.subject().code());
+            });
+            assertThat(finding.subject().clusters()).containsExactly(BRANCH);
+            assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(3);
+
+            replaceBranch(gateway, "in", TCP);
+            gateway.awaitIdle();
+            sendAndAwaitClose(gateway, BRANCH_SENDER, 4);
+            awaitDelivery(gateway);
+        }
+    }
+
+    private static void sendAndAwaitClose(TestGateway gateway, String source, int receivedInAll) {
+        send(gateway, TCP, source, 1);
+        ConnectionFaults.await(
+                "the gateway has read and closed the connection",
+                () -> gateway.messages(Count.RECEIVED) == receivedInAll
+                        && gateway.metrics().contains("usher_listener_connections{listener=\"agents\"} 0.0"));
+        gateway.awaitPeriodicRun();
+    }
+
+    @Test
     void aFallbackIsChargedOnlyWithWhatItHasTaken() throws IOException {
         var http = "protocol: http";
         try (var gateway = start(http, ", fallback: {cluster: main, service: in}", down())) {

@@ -245,6 +245,13 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
     }
 
     private void accept(AuthenticatedExchange authenticated) {
+        var routed = authenticated.routed();
+        if (admitted.listener().limiter.isFullFor(routed.accessCluster().name())) {
+            reject(
+                    new StageResult.Rejected<>(RejectionCause.CONNECTION_LIMIT, routed, authenticated.token()),
+                    "closed connections whose messages wait for this cluster fill limits.connections");
+            return;
+        }
         end();
         var identity = new ClientIdentity(serverName, tls, authenticated.tokenName());
         var client = new TcpSender(admitted, connection, addresses, identity, awaitsConnectResponse());

@@ -9,6 +9,7 @@ import dev.usher.gateway.core.exchange.JwtRules;
 import dev.usher.gateway.core.exchange.PresentedToken;
 import dev.usher.gateway.core.exchange.RejectionCause;
 import dev.usher.gateway.core.exchange.StageResult;
+import dev.usher.gateway.core.model.ClusterName;
 import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.core.verdict.TrafficUnit;
@@ -75,6 +76,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private boolean outlivesConnection;
     private @Nullable String refusalDetail;
 
+    /// The cluster for which the closed connection keeps a place at a shared listener; null if it has kept none.
+    private @Nullable ClusterName awaitedCluster;
+
     /// Why a new configuration has refused this connection; null if none has. The refusal may name another
     /// cluster than the one that the connection had.
     private StageResult.@Nullable Rejected<?> refusal;
@@ -137,7 +141,13 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
     private void onConnectionClosed() {
         if (!ended && !delivered) {
             outlivesConnection = true;
-            listener.limiter.add(source());
+            var routed = authenticated.routed();
+            if (routed.listener().hasSeveralClusters()) {
+                awaitedCluster = routed.accessCluster().name();
+                listener.limiter.addClosed(source(), awaitedCluster);
+            } else {
+                listener.limiter.add(source());
+            }
         }
     }
 
@@ -449,7 +459,9 @@ final class TcpExchange extends TcpUpstream implements TcpRelayCallbacks, Traffi
             return;
         }
         delivered = true;
-        if (outlivesConnection) {
+        if (awaitedCluster != null) {
+            listener.limiter.removeClosed(source(), awaitedCluster);
+        } else if (outlivesConnection) {
             listener.limiter.remove(source(), 1);
         }
         if (listener.spool != null) {
