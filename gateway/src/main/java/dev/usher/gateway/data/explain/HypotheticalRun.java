@@ -33,6 +33,7 @@ import dev.usher.gateway.data.director.DirectorChoice;
 import dev.usher.gateway.data.director.DirectorPicker;
 import dev.usher.gateway.data.director.DirectorQuery;
 import dev.usher.gateway.data.director.DirectorQuery.Traffic;
+import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.observability.DecisionRecord;
@@ -175,6 +176,9 @@ final class HypotheticalRun {
             case StageResult.Passed(var passed) -> {
                 routed = passed.routed();
                 authenticated = passed;
+                if (listener.limiter.isFullFor(passed.routed().accessCluster().name(), false)) {
+                    yield refuse(RejectionCause.CONNECTION_LIMIT, ConnectionLimiter.FULL_FOR_CLUSTER);
+                }
                 var limit = authoriser.checkRate(passed, ticker.nanos());
                 yield limit == null ? null : refuse(RejectionCause.RATE_LIMITED, limit);
             }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// such places count only against new connections of the clusters that hold them, so that a cluster which is down
 /// locks out no other. *Thread-safe.*
 public final class ConnectionLimiter {
+    /// The explanation of a refusal by [#isFullFor], for the access log and `usher explain`.
+    public static final String FULL_FOR_CLUSTER =
+            "closed connections whose messages wait for this cluster fill limits.connections";
 
     private volatile ListenerLimits limits;
     private final Predicate<IpAddress> isProxy;
@@ -85,15 +88,19 @@ public final class ConnectionLimiter {
         removeFromSource(source, 1);
     }
 
-    /// Whether a connection that is counted already must be refused, now that its `cluster` is known. That is so if
-    /// open and closed connections together exceed the limit, and the cluster has its share of the closed ones. The
-    /// clusters that have any share equally the places that the open connections leave.
-    public boolean isFullFor(ClusterName cluster) {
-        int left = limits.connections() - total.get();
-        if (closed.get() <= left) {
-            return false;
-        }
-        var own = closedByCluster.get(cluster);
+    /// Whether any closed connection keeps a place for its cluster, so that [#isFullFor] can be true.
+    public boolean hasClosed() {
+        return closed.get() > 0;
+    }
+
+    /// Whether a new connection must be refused, now that its `cluster` is known. That is so if open and closed
+    /// connections together exceed the limit, and the cluster has its share of the closed ones. The clusters that
+    /// have any share equally the places that the open connections leave.
+    ///
+    /// @param counted whether the new connection is already counted as open
+    public boolean isFullFor(ClusterName cluster, boolean counted) {
+        int left = limits.connections() - total.get() - (counted ? 0 : 1);
+        var own = closed.get() > left ? closedByCluster.get(cluster) : null;
         return own != null && (long) own * closedByCluster.size() > left;
     }
 

@@ -1,6 +1,7 @@
 package dev.usher.gateway.data.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.usher.foundation.time.FakeTicker;
 import dev.usher.gateway.control.incident.Incident;
@@ -8,7 +9,10 @@ import dev.usher.gateway.control.incident.IncidentLog;
 import dev.usher.gateway.control.publish.SnapshotBuilder;
 import dev.usher.gateway.control.store.GatewayInstance;
 import dev.usher.gateway.core.config.GatewayConfiguration;
+import dev.usher.gateway.core.exchange.RejectionCause;
+import dev.usher.gateway.core.explain.HypotheticalExchange;
 import dev.usher.gateway.core.model.ClusterName;
+import dev.usher.gateway.core.net.IpAddress;
 import dev.usher.gateway.core.snapshot.ConfigurationSnapshot;
 import dev.usher.gateway.core.verdict.Finding;
 import dev.usher.gateway.data.count.Count;
@@ -17,14 +21,18 @@ import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.Sockets;
 import dev.usher.gateway.testkit.StubDirector;
+import dev.usher.gateway.testkit.TestCertificates;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
 import dev.usher.gateway.testkit.UdpPeer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,6 +175,8 @@ class SharedListenerIT {
             });
             assertThat(finding.subject().clusters()).containsExactly(BRANCH);
             assertThat(gateway.messages(Count.RECEIVED)).isEqualTo(3);
+            assertThat(explainedCause(gateway, BRANCH_SENDER)).isEqualTo(RejectionCause.CONNECTION_LIMIT);
+            assertThat(explainedCause(gateway, MAIN_SENDER)).isNull();
 
             replaceBranch(gateway, "in", TCP);
             gateway.awaitIdle();
@@ -175,8 +185,45 @@ class SharedListenerIT {
         }
     }
 
+    /// A Device whose handshake has succeeded would write its message, and take it for delivered.
+    @Test
+    void aDeviceThatIsRefusedForThoseConnectionsFailsItsHandshake() throws IOException {
+        var authority = new TestCertificates();
+        var listener = TCP + ", limits: {connections: 1}, " + authority.listenerTls(folder);
+        try (var gateway = start(listener, "", down())) {
+            try (var device = withTls(gateway, authority, BRANCH_SENDER)) {
+                Sockets.write(device, "<13>text\n");
+                device.shutdownOutput();
+                awaitClose(gateway, 1);
+            }
+
+            try (var refused = withTls(gateway, authority, BRANCH_SENDER)) {
+                assertThatIOException().isThrownBy(refused::startHandshake);
+            }
+            assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.CONNECTION_LIMIT);
+
+            replaceBranch(gateway, "in", TCP);
+            awaitDelivery(gateway);
+        }
+    }
+
+    private static SSLSocket withTls(TestGateway gateway, TestCertificates authority, String source)
+            throws IOException {
+        return Sockets.withTls(Sockets.connectFrom(source, gateway.port()), authority.clientContext(), "localhost");
+    }
+
+    private static RejectionCause explainedCause(TestGateway gateway, String source) {
+        var address = IpAddress.of(InetAddress.ofLiteral(source));
+        var asked = new HypotheticalExchange(TestGateway.LISTENER, address, "", "/", List.of(), null);
+        return gateway.dataPlane().explainer().explain(asked).join().exchange().cause();
+    }
+
     private static void sendAndAwaitClose(TestGateway gateway, String source, int receivedInAll) {
         send(gateway, TCP, source, 1);
+        awaitClose(gateway, receivedInAll);
+    }
+
+    private static void awaitClose(TestGateway gateway, int receivedInAll) {
         ConnectionFaults.await(
                 "the gateway has read and closed the connection",
                 () -> gateway.messages(Count.RECEIVED) == receivedInAll

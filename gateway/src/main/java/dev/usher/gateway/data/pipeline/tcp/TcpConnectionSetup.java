@@ -11,10 +11,12 @@ import dev.usher.gateway.core.exchange.RoutedExchange;
 import dev.usher.gateway.core.exchange.ServerName;
 import dev.usher.gateway.core.exchange.StageResult;
 import dev.usher.gateway.core.net.IpAddress;
+import dev.usher.gateway.core.snapshot.Token;
 import dev.usher.gateway.data.access.Authoriser;
 import dev.usher.gateway.data.access.ClientHandshake;
 import dev.usher.gateway.data.access.ConnectionAdmission;
 import dev.usher.gateway.data.listener.AdmittedConnection;
+import dev.usher.gateway.data.listener.ConnectionLimiter;
 import dev.usher.gateway.data.listener.ListenerContext;
 import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.loop.OpeningConnections;
@@ -244,12 +246,19 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
         }
     }
 
-    private void accept(AuthenticatedExchange authenticated) {
-        var routed = authenticated.routed();
-        if (admitted.listener().limiter.isFullFor(routed.accessCluster().name())) {
+    /// Rejects the connection if the closed connections of its cluster leave no place for it.
+    private void checkPlace(@Nullable RoutedExchange routed, @Nullable Token token) {
+        var limiter = admitted.listener().limiter;
+        if (routed != null && limiter.isFullFor(routed.accessCluster().name(), true)) {
             reject(
-                    new StageResult.Rejected<>(RejectionCause.CONNECTION_LIMIT, routed, authenticated.token()),
-                    "closed connections whose messages wait for this cluster fill limits.connections");
+                    new StageResult.Rejected<>(RejectionCause.CONNECTION_LIMIT, routed, token),
+                    ConnectionLimiter.FULL_FOR_CLUSTER);
+        }
+    }
+
+    private void accept(AuthenticatedExchange authenticated) {
+        checkPlace(authenticated.routed(), authenticated.token());
+        if (done) {
             return;
         }
         end();
@@ -367,6 +376,12 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
             serverName = name == null ? ServerName.NONE : new ServerName(name);
             if (certificates == null && !done) {
                 route();
+            } else if (!done && admitted.listener().limiter.hasClosed()) {
+                // After the handshake, the client would write its messages before it learns of the refusal.
+                switch (authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE)) {
+                    case StageResult.Passed(var authenticated) -> checkPlace(authenticated.routed(), null);
+                    case StageResult.Rejected<AuthenticatedExchange> rejected -> checkPlace(rejected.routed(), null);
+                }
             }
         }
 
