@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,7 +213,7 @@ class SharedListenerIT {
         return Sockets.withTls(Sockets.connectFrom(source, gateway.port()), authority.clientContext(), "localhost");
     }
 
-    private static RejectionCause explainedCause(TestGateway gateway, String source) {
+    private static @Nullable RejectionCause explainedCause(TestGateway gateway, String source) {
         var address = IpAddress.of(InetAddress.ofLiteral(source));
         var asked = new HypotheticalExchange(TestGateway.LISTENER, address, "", "/", List.of(), null);
         return gateway.dataPlane().explainer().explain(asked).join().exchange().cause();
