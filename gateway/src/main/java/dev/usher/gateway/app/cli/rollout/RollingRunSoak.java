@@ -101,7 +101,7 @@ final class RollingRunSoak {
         var checks = poller.latest().timeOfChecksAwaited();
         while (true) {
             poll();
-            var fault = serviceThat(ServiceAnswers::isFarWorseThanOthers);
+            var fault = serviceThat(ServiceAnswers::isSurelyFarWorse);
             var absence = absence();
             boolean ejectedAnew = tally.failures(name) > 0
                     && reports.stream().anyMatch(each -> each.health().equals("ejected"));
@@ -117,7 +117,7 @@ final class RollingRunSoak {
     private @Nullable String soak(Instant drainDeadline) throws IOException, InterruptedException {
         long start = poller.nanos();
         for (; ; poll()) {
-            var fault = serviceThat(ServiceAnswers::isFarWorseThanOthers);
+            var fault = serviceThat(ServiceAnswers::isSurelyFarWorse);
             var absence = absence();
             if (fault != null || absence != null) {
                 return fault != null ? fault : absence;
@@ -134,7 +134,7 @@ final class RollingRunSoak {
             if (poller.hasPassed(
                     options.soak().plus(unreported.isEmpty() ? Duration.ofMillis(ageMillis) : INCIDENT_DELAY), start)) {
                 fault = serviceThat(ServiceAnswers::hasOnlyFailed);
-                if (fault != null || serviceThat(ServiceAnswers::isInDoubt) == null) {
+                if (fault != null || serviceThat(RollingRunSoak::isInDoubt) == null) {
                     return fault;
                 }
                 progress.accept("watching for up to " + format(options.healthTimeout())
@@ -142,9 +142,14 @@ final class RollingRunSoak {
             }
             if (poller.hasPassed(options.soak().plus(options.healthTimeout()), start)) {
                 // A request that only waits may be a long poll.
-                return serviceThat(each -> each.isInDoubt() && each.own().faults() > 0);
+                return serviceThat(each -> isInDoubt(each) && each.own().faults() > 0);
             }
         }
+    }
+
+    /// Whether the answers are inconclusive, or look far worse while the other Directors have answered too little.
+    private static boolean isInDoubt(ServiceAnswers answers) {
+        return answers.isInDoubt() || answers.isFarWorseThanOthers();
     }
 
     /// Returns a description of an incident with this Director at one of `gateways` since `since`, or null if

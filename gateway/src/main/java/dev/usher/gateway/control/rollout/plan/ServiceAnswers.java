@@ -12,14 +12,29 @@ public record ServiceAnswers(AnswerCounts own, AnswerCounts others) {
     /// Returns how many of the Director's faults do not count against it. Those are its refusals, if it still
     /// accepts requests while its peers refuse too. Such a Director is full and not broken (decision 0068).
     long excusedRefusals() {
-        boolean accepts = own.requests() > own.faults() + own.waiting();
         boolean peersRefuse = others.refusals() * REQUESTS_PER_STRAY_REFUSAL > others.requests();
+        return peersRefuse ? refusalsWhileAccepting() : 0;
+    }
+
+    private long refusalsWhileAccepting() {
+        boolean accepts = own.requests() > own.faults() + own.waiting();
         // A refusal is counted a moment before its fault.
-        return accepts && peersRefuse ? Math.min(own.refusals(), own.faults()) : 0;
+        return accepts ? Math.min(own.refusals(), own.faults()) : 0;
     }
 
     public boolean isFarWorseThanOthers() {
-        long faults = own.faults() - excusedRefusals();
+        return isFarWorseWithout(excusedRefusals());
+    }
+
+    /// Whether the service is far worse than at the other Directors, and further answers of those cannot excuse it.
+    /// Peers that have answered only a few requests may still turn out to be full.
+    public boolean isSurelyFarWorse() {
+        boolean peersAreKnown = others.requests() - others.waiting() >= TrafficSinceReturn.ERRORS_MIN;
+        return isFarWorseWithout(peersAreKnown ? excusedRefusals() : refusalsWhileAccepting());
+    }
+
+    private boolean isFarWorseWithout(long excusedFaults) {
+        long faults = own.faults() - excusedFaults;
         return faults >= TrafficSinceReturn.ERRORS_MIN && isFarLarger(faults, others.faults());
     }
 
