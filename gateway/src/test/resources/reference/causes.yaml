@@ -72,7 +72,7 @@ meanings:
   body_too_large: The body of the request is larger than `limits.body_size` of the listener. With UDP, the datagram would exceed 65,507 bytes together with the header that `source_address` adds.
   client_certificate_invalid: The client certificate that the connection began with is no longer accepted, because it has expired or was revoked, or because its authority is no longer trusted.
   cluster_disabled: The route leads to a cluster that an operator has disabled.
-  connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another.
+  connection_limit: The listener already has as many connections as `limits.connections` allows, or as many UDP sessions as `limits.sessions` allows, or the limit of open files leaves no room for another. A closed syslog connection counts too, while its messages wait for a Director.
   director_connect_failed: The gateway could not open a connection to a Director or send a datagram to it, and no retry at another Director succeeded.
   director_drained: The gateway has ended the exchange because its Director was drained, was removed, or fails its health checks. WebSockets are closed when the drain begins, and the rest is cut at its deadline. Failed checks end only streams and TCP connections.
   director_reset: The Director closed the connection before its response was complete, sent an invalid response or one whose head has more than 64 KiB, or became unreachable, so that the gateway cut the exchange. The `detail` in the access log says which.
@@ -131,7 +131,7 @@ remedies:
   body_too_large: Make the sender's batches smaller, or raise `limits.body_size`. Sending the same request again does not help.
   client_certificate_invalid: Give the client a valid certificate, and let it connect again. If the certificate should be valid, check `tls.client_ca_file` and `tls.crl_file` of the listener.
   cluster_disabled: Run `usher enable cluster NAME`, or route the clients to another cluster.
-  connection_limit: Compare `usher_listener_connections` or `usher_udp_sessions` with the limit. Raise the limit, together with the process's limit of open files, or add a gateway.
+  connection_limit: Compare `usher_listener_connections` or `usher_udp_sessions` with the limit. Raise the limit, together with the process's limit of open files, or add a gateway. If a syslog listener has far fewer open connections than its limit, closed connections hold the places, so bring back the Directors that their messages wait for.
   director_connect_failed: Check with `usher get directors` that the Director is up, that the port of its service is right, and that no firewall is in between.
   director_drained: Nothing, if the client reconnects or retries, as it then reaches another Director. To give long requests more time, raise `--timeout` of `usher drain`, `update.drain_timeout` or `gateway.shutdown.drain_timeout`.
   director_reset: Read the log of the Director that the access log names; look for a crash, a restart or a limit of its own. The Director may have processed the request, so a retry can deliver the data twice.

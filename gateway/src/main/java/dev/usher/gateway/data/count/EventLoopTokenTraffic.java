@@ -28,7 +28,7 @@ public final class EventLoopTokenTraffic {
         private long bytes;
 
         /// The counters of the token's tenant in `tenantCluster`. They are kept here until `tenantKeptUntilNanos`,
-        /// because looking them up for each request costs about 2 % more CPU time with 1,000 tenants.
+        /// so that a request needs no look-up among all tenants.
         private TenantUsage.@Nullable Counts tenant;
 
         private @Nullable ClusterName tenantCluster;

@@ -88,14 +88,16 @@ public final class ConnectionLimiter {
         removeFromSource(source, 1);
     }
 
-    /// Whether any closed connection keeps a place for its cluster, so that [#isFullFor] can be true.
-    public boolean hasClosed() {
-        return closed.get() > 0;
+    /// Whether open and closed connections together exceed the limit, so that [#isFullFor] can be true for a
+    /// connection that is already counted.
+    public boolean mayBeFullForACluster() {
+        int waiting = closed.get();
+        return waiting > 0 && waiting > limits.connections() - total.get();
     }
 
     /// Whether a new connection must be refused, now that its `cluster` is known. That is so if open and closed
-    /// connections together exceed the limit, and the cluster has its share of the closed ones. The clusters that
-    /// have any share equally the places that the open connections leave.
+    /// connections together exceed the limit, and the cluster has more than its share of the closed ones. The
+    /// places that the open connections leave are divided equally among the clusters that have closed connections.
     ///
     /// @param counted whether the new connection is already counted as open
     public boolean isFullFor(ClusterName cluster, boolean counted) {

@@ -376,7 +376,7 @@ final class TcpConnectionSetup implements TcpPeer.Listener, OpeningConnections.O
             serverName = name == null ? ServerName.NONE : new ServerName(name);
             if (certificates == null && !done) {
                 route();
-            } else if (!done && admitted.listener().limiter.hasClosed()) {
+            } else if (!done && admitted.listener().limiter.mayBeFullForACluster()) {
                 // After the handshake, the client would write its messages before it learns of the refusal.
                 switch (authoriser.authorise(admitted.client(), serverName, PresentedToken.Known.NONE)) {
                     case StageResult.Passed(var authenticated) -> checkPlace(authenticated.routed(), null);

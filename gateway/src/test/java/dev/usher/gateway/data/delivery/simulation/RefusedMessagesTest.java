@@ -513,6 +513,24 @@ class RefusedMessagesTest {
     }
 
     @Test
+    void aDirectorThatAcceptsLaterRequestsIsNotNamed() {
+        var run = withSpool(TCP, 1);
+        run.refuseBadWith(-1);
+        run.bad.addAll(run.send(0, 1));
+
+        for (int second = 0; second < 6; second++) {
+            run.pass(1);
+            run.send(1, 1);
+        }
+        run.pass(1);
+
+        run.assertValidArrived();
+        var obstacles = new ArrayList<ListenerLastMinute.Obstacle>();
+        run.gateway.routes.tallies.of(run.gateway.counters).forEachPair((_, pair) -> obstacles.add(pair.obstacle));
+        assertThat(obstacles).filteredOn(Objects::nonNull).isEmpty();
+    }
+
+    @Test
     void aMessageWaitsATenthOfASecondForItsBatch() {
         var run = new ScriptedExports(TCP, 0, 1);
 
