@@ -60,7 +60,8 @@ final class LocalSocketLifecycle {
     private static String advice(LocalSocket socket) {
         var folder = LocalSocket.parentFolder();
         if (isPrivateMount(folder)) {
-            return "commands need \"usher login\" or an API token, as this process has a private " + folder;
+            return "this process has a private " + folder + ", so commands that do not share that folder need an API"
+                    + " token, or \"usher login\"; admin.users in the gateway's file adds users";
         }
         return "as user " + socket.owner().getName() + " on this machine, run \"usher status\" to see the traffic, or"
                 + " \"usher console\" for a link to the console";

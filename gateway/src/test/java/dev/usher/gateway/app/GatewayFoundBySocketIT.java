@@ -44,6 +44,9 @@ class GatewayFoundBySocketIT {
                     .startsWith(name)
                     .hasLineCount(1);
             assertThat(new JsonObject(result()).getString("name")).isEqualTo("main");
+            assertThat(run("describe cluster main", "2>&1"))
+                    .contains("Settings")
+                    .doesNotContain("no_store");
             assertThat(run("--complete get cluster m", "2>&1")).isEqualTo("main\n");
         }
     }

@@ -130,8 +130,8 @@ public final class DescribeCommand extends NamedObjectsCommand {
     }
 
     /// Returns a titled section with a table of the first objects that the API lists at `path`. If the API
-    /// refuses, because the user may not read them or the store is needed, the section shows the refusal, so
-    /// that the rest is still printed.
+    /// refuses, as it does when the user may not read them, the section shows the refusal, so that the rest is
+    /// still printed. Returns no section for objects that exist only in a store, if the gateway has none.
     private static String related(String title, ResourceKind listed, ResourceReader reader, String path)
             throws IOException {
         try {
@@ -141,7 +141,7 @@ public final class DescribeCommand extends NamedObjectsCommand {
                     ResourceTable.format(listed, AdminApiClient.items(page))
                             + (page.getValue("next_cursor") == null ? "" : "More: usher get " + listed.plural()));
         } catch (AdminApiException refusal) {
-            return section(title, refusal.getMessage());
+            return refusal.code().equals("no_store") ? "" : section(title, refusal.getMessage());
         }
     }
 
