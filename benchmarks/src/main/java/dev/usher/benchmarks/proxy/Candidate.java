@@ -13,6 +13,7 @@ public record Candidate(String name, @Nullable ChildProcess process, int plainPo
     public static final String NGINX = "nginx";
     public static final String USHER = "usher";
     public static final String TRAEFIK = "traefik";
+    public static final String VMAUTH = "vmauth";
     public static final String FLOOR = "floor";
 
     boolean supports(Transport transport) {

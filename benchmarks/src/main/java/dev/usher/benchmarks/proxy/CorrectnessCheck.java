@@ -50,6 +50,9 @@ public final class CorrectnessCheck implements AutoCloseable {
     /// Checks tokens, source addresses and forwarded headers; fails at the first mistake.
     public void check(Candidate proxy) throws IOException, InterruptedException {
         for (var transport : Transport.values()) {
+            if (!proxy.supports(transport)) {
+                continue;
+            }
             var label = proxy.name() + " " + transport;
             expect(label + ": status without a token", status(proxy, transport, ""), 401);
             expect(label + ": status with a wrong token", status(proxy, transport, "usher_wrong"), 401);
@@ -101,9 +104,12 @@ public final class CorrectnessCheck implements AutoCloseable {
 
     /// Checks that `proxy` refuses a source outside the allow-list, and throws if not. The connection must be
     /// closed or reset before TLS, without a response. nginx and Traefik can only reject requests, so they must
-    /// answer 403.
+    /// answer 403. The open-source build of vmauth has no allow-list, so it is not checked.
     private void checkDeniedSource(String label, Candidate proxy, Transport transport)
             throws IOException, InterruptedException {
+        if (proxy.name().equals(Candidate.VMAUTH)) {
+            return;
+        }
         if (proxy.name().startsWith(Candidate.NGINX) || proxy.name().startsWith(Candidate.TRAEFIK)) {
             var status = deniedClient.send(proxy, transport, validToken).status();
             expect(label + ": status for a denied source", status, 403);

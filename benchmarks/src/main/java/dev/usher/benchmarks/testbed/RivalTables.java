@@ -76,9 +76,9 @@ public final class RivalTables {
         }
     }
 
-    public void addLatency(String title, Samples samples) {
+    public void addLatency(String title, Samples samples, List<String> rivals) {
         findings.text("p99 in ms with " + title + ": "
-                + JUDGES.stream()
+                + rivals.stream()
                         .map(name -> "%s beside %s's %s"
                                 .formatted(
                                         samples.median(Contest.beside(name), Agents.Sample::p99Millis, 1),

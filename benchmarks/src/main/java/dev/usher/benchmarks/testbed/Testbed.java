@@ -15,6 +15,7 @@ import dev.usher.benchmarks.proxy.NginxCandidate;
 import dev.usher.benchmarks.proxy.SharedInputs;
 import dev.usher.benchmarks.proxy.TraefikCandidate;
 import dev.usher.benchmarks.proxy.Tuning;
+import dev.usher.benchmarks.proxy.VmauthCandidate;
 import dev.usher.benchmarks.proxy.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,8 +141,8 @@ public final class Testbed implements AutoCloseable {
         }
     }
 
-    /// Starts HAProxy, nginx or Traefik and checks its correctness, or starts the minimal relay `floor.c`, as
-    /// `proxy` says. The caller ends the process.
+    /// Starts HAProxy, nginx, vmauth or Traefik and checks its correctness, or starts the minimal relay `floor.c`,
+    /// as `proxy` says. The caller ends the process.
     public Candidate rival(String proxy, String name, Workload workload, Tuning tuning)
             throws IOException, InterruptedException {
         if (proxy.equals(Candidate.FLOOR)) {
@@ -150,6 +151,7 @@ public final class Testbed implements AutoCloseable {
         var rival = switch (proxy) {
             case Candidate.HAPROXY -> HaproxyCandidate.start(inputs, name, tuning);
             case Candidate.NGINX -> NginxCandidate.start(inputs, name, tuning);
+            case Candidate.VMAUTH -> VmauthCandidate.start(inputs, name);
             default -> TraefikCandidate.start(inputs, name);
         };
         return checked(rival);

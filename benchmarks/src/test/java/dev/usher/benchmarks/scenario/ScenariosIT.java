@@ -45,13 +45,14 @@ class ScenariosIT {
         assertThat(Telemetry.run(new TelemetryOptions(PROJECT_DIRECTORY, out, true, 1, List.of())))
                 .isTrue();
 
-        for (var section : List.of("udp", "curve", "small", "large", "grpc", "fleet", "many-loops")) {
+        for (var section : List.of("udp", "curve", "vmauth", "small", "large", "grpc", "fleet", "many-loops")) {
             // Only Traefik, which the tests do not install, may be missing.
             assertThat(Files.readString(out.resolve(section + ".md")))
                     .contains("| Control |")
-                    .doesNotContainPattern("(?m)^(haproxy|nginx[a-z-]*|floor|control) failed");
+                    .doesNotContainPattern("(?m)^(haproxy|nginx[a-z-]*|vmauth|floor|control) failed");
         }
         assertThat(Files.readString(out.resolve("curve.svg"))).contains(">full speed<");
+        assertThat(Files.readString(out.resolve("vmauth.md"))).contains(" MiB resident ");
         assertThat(Files.readString(out.resolve("crash.md"))).contains("| SQLite |");
         assertThat(Files.readString(out.resolve("cold.md"))).contains("| Requests above 250 ms |");
         assertThat(Files.readString(out.resolve("clusters.md"))).contains("| µs with cluster_of |");

@@ -26,7 +26,7 @@ final class CurveSection {
     private static final Workload SMALL = Workload.http1(Transport.TLS, 1, 100);
 
     /// The length of each measurement window, which is long enough for 400 requests at the lowest rate.
-    private static final Duration WINDOW = Contest.WINDOW.multipliedBy(2);
+    static final Duration WINDOW = Contest.WINDOW.multipliedBy(2);
 
     private CurveSection() {}
 

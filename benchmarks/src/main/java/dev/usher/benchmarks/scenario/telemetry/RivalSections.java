@@ -23,6 +23,9 @@ final class RivalSections {
     private static final List<String> OPPONENTS =
             List.of(Candidate.HAPROXY, Candidate.NGINX, Candidate.TRAEFIK, Candidate.FLOOR);
 
+    /// The proxies that also run alone on the core, which gives their own latency.
+    private static final List<String> TIMED_ALONE = List.of(Candidate.HAPROXY, Candidate.NGINX, Candidate.VMAUTH);
+
     private final Testbed testbed;
     private final TelemetryOptions options;
     private final RivalTables tables;
@@ -66,13 +69,14 @@ final class RivalSections {
         compare(usual, target, testbed.warmTwins(options.lighten(usual)));
     }
 
-    /// Measures the two gateways in `twins` beside each opponent with the workload `usual`, and then Usher, HAProxy
-    /// and nginx each alone. Adds the results to the tables, and returns the samples.
+    /// Measures the two gateways in `twins` beside each opponent with the workload `usual`, and then Usher and the
+    /// opponents in [#TIMED_ALONE] each alone. Adds the results to the tables, and returns the samples.
     ///
     /// @param target the highest ratio of Usher's CPU time to that of HAProxy and nginx that meets the target
     Samples compare(Workload usual, double target, List<Candidate> twins) throws IOException, InterruptedException {
         var workload = options.lighten(usual);
         var seconds = options.seconds(window.toMillis() / 1e3);
+        var timedAlone = opponents.stream().filter(TIMED_ALONE::contains).toList();
         var rivals = new ArrayList<ChildProcess>();
         try (var contest = testbed.contest(twins, workload)) {
             for (var name : opponents) {
@@ -90,13 +94,13 @@ final class RivalSections {
                 testbed.emptyLogs();
             }
             for (var round = 0; round < options.roundsOr(3); round++) {
-                contest.roundAlone(round, RivalTables.JUDGES, seconds);
+                contest.roundAlone(round, timedAlone, seconds);
                 testbed.emptyLogs();
             }
             testbed.requireWholeLogs();
             tables.addCpu(workload.title(), contest.samples(), target);
-            tables.addAlone(workload.title(), contest.samples(), RivalTables.JUDGES);
-            tables.addLatency(workload.title(), contest.samples());
+            tables.addAlone(workload.title(), contest.samples(), timedAlone);
+            tables.addLatency(workload.title(), contest.samples(), timedAlone);
             return contest.samples();
         } finally {
             rivals.forEach(ChildProcess::terminate);

@@ -50,6 +50,7 @@ public final class Telemetry {
             new Section("memory", "Memory", StartSections::memory),
             new Section("udp", "Datagrams", UdpSection::run),
             new Section("curve", "From light traffic to full speed", CurveSection::run),
+            new Section("vmauth", "Beside vmauth", VmauthSection::run),
             new Section("small", "Small requests", (testbed, out) -> new RivalSections(testbed, out).small()),
             new Section("large", "Large batches", (testbed, out) -> new RivalSections(testbed, out).large()),
             new Section("fleet", "A large fleet", (testbed, out) -> new RivalSections(testbed, out).largeFleet()),
