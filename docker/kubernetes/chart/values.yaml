@@ -22,7 +22,8 @@ pool:
   # The tokens of which each sender needs one. With null, senders need none. `usher token new --name NAME` prints a token
   # and its entry, which has only a digest: {name: agents, digest: "sha256:...", expires: unlimited}.
   tokens: null
-  # Any other setting of the pool, such as `health: {port: 13133, path: /}` or `balancing: {hash_on: trace_id}`.
+  # Any other setting of the pool, such as `health: {port: 13133, path: /}` or
+  # `balancing: {policy: consistent_hash, hash_on: trace_id}`.
   config: {}
 
 tls:

@@ -19,13 +19,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -111,6 +114,21 @@ class HelmChartWithoutStoreIT {
         assertThat(at(file(chart), "/clusters/0/discover/services")).isEqualTo(JsonObject.of("otlp_http", 14318));
         assertThat(load(chart).clusters().getFirst().policies().health().service())
                 .hasToString("otlp_http");
+    }
+
+    @ParameterizedTest
+    @MethodSource("poolValuesOfTheManual")
+    void aPoolValueOfTheManualGivesAFileThatTheGatewayLoads(String values) throws IOException {
+        assertThat(load(render(values)).clusters()).hasSize(1);
+    }
+
+    /// Returns the values that the manual writes as `pool.KEY: {...}`, each as the text of a values file.
+    static List<String> poolValuesOfTheManual() throws IOException {
+        return Pattern.compile("`pool\\.(\\w+: \\{[^`]*})`")
+                .matcher(Files.readString(Path.of("../docs/install/kubernetes.md")))
+                .results()
+                .map(value -> "pool: {" + value.group(1) + "}")
+                .toList();
     }
 
     @Test
