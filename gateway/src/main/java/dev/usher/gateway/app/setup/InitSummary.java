@@ -44,6 +44,9 @@ record InitSummary(
         var send = sendCommand();
         if (send != null) {
             lines.add("Send:   " + send);
+        } else if (flags.usesToken()) {
+            lines.add("Senders use https://" + senderAddress() + " with their protocol's usual path. They must trust "
+                    + trustedFile() + ", and present the bearer token in " + file(InitCommand.TOKEN) + ".");
         }
         if (flags.store != null) {
             if (sharedDatabase() != null) {
@@ -130,7 +133,7 @@ record InitSummary(
     /// Returns a shell command that tests the gateway with an empty OTLP request or one syslog message. Returns
     /// null if the listener takes neither, as with `--protocol tcp` or an `--ingest` without OTLP.
     private @Nullable String sendCommand() {
-        var address = reached(configuration.listeners().getFirst().address());
+        var address = senderAddress();
         var logger = " --server " + quote(address.host()) + " --port " + address.port() + " hello";
         return switch (flags.gateway.protocol) {
             case HTTP, GRPC -> curl("https://" + address);
@@ -163,6 +166,10 @@ record InitSummary(
         return flags.gateway.clientAuthority == null
                 ? ""
                 : " " + dashes + "cert client.crt " + dashes + "key client.key";
+    }
+
+    private HostAndPort senderAddress() {
+        return reached(configuration.listeners().getFirst().address());
     }
 
     private String adminUrl() {

@@ -59,6 +59,7 @@ class AdminCommandsIT {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private CommandEnvironment.Sleeper sleeper = time::advance;
+    private volatile boolean healthy = true;
 
     @BeforeEach
     void serve(Vertx vertx, VertxTestContext started) throws Exception {
@@ -183,6 +184,18 @@ class AdminCommandsIT {
         assertThat(usher("undrain", "director-1")).isZero();
 
         assertThat(out.toString()).endsWith("director-1 takes requests again; it is healthy.\n");
+    }
+
+    @Test
+    void undrainPrintsThatARestartedDirectorHasYetToPassItsChecks() {
+        usher("drain", "director-1");
+        healthy = false;
+
+        assertThat(usher("undrain", "director-1")).isZero();
+
+        assertThat(out.toString())
+                .endsWith("director-1 is no longer drained; it is still unhealthy, and takes requests as soon as it"
+                        + " passes its health checks.\n");
     }
 
     @Test
@@ -315,8 +328,8 @@ class AdminCommandsIT {
         return new DirectorStatus(
                 ClusterFixtures.CLUSTER,
                 ClusterFixtures.director(number),
-                true,
-                "healthy",
+                healthy,
+                healthy ? "healthy" : "unhealthy",
                 "",
                 inFlight.get(),
                 0,

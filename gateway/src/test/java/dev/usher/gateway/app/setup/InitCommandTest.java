@@ -66,6 +66,15 @@ class InitCommandTest {
     }
 
     @Test
+    void withoutATestRequestItSaysWhatSendersNeed() {
+        var printed = init(HTTP + " --ingest remote_write").ok();
+
+        assertThat(printed)
+                .doesNotContain("Send:")
+                .containsSubsequence("Senders use https://usher.example.com:8443 ", "ca.crt", "agents.token");
+    }
+
+    @Test
     void theFileHoldsOnlyTheDigestAndOnlyTheOwnerReadsTheSecrets() throws IOException, NoSuchAlgorithmException {
         var printed = init(HTTP).ok();
 

@@ -148,6 +148,11 @@ public final class DrainCommand extends ApiCommand {
                 return director + " is no longer drained; it takes requests as soon as its sidecar reports it healthy."
                         + noteOf(response) + "\n";
             }
+            // A Director that has just been restarted has not passed enough health checks yet.
+            if (state.equals("unhealthy")) {
+                return director + " is no longer drained; it is still unhealthy, and takes requests as soon as it"
+                        + " passes its health checks." + noteOf(response) + "\n";
+            }
             var outcome = switch (state) {
                 case "healthy" -> "takes requests again";
                 // The Director's own sidecar may drain it as well.
