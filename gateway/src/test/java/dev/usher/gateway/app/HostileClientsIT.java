@@ -57,7 +57,8 @@ class HostileClientsIT {
                 "[{cert_file: scanned.crt, key_file: scanned.key}, {cert_file: wildcard.crt, key_file: wildcard.key}]";
         var rates = "limits: {connections_per_second_per_source: 100000, requests_per_second_per_source: 100000}";
         gateway.start(
-                "",
+                // These listeners serve no Devices, so this only lets the table of remembered senders fill sooner.
+                ", device_accounts: 1",
                 "",
                 "name: plain, address: '127.0.0.1:" + plain + "', " + EdgeGateway.TARGET,
                 "name: tls, address: '127.0.0.1:" + tls + "', tls: {certificates: " + certificates + "}, " + rates
@@ -117,21 +118,23 @@ class HostileClientsIT {
                 .isGreaterThan(1_000);
     }
 
+    /// Compares the heap only after the gateway's bounded tables are full. The largest of them remembers 16,385
+    /// served senders, and every second connection is served.
     @Test
     void churnAndRandomServerNamesHoldTheHeapFlat() {
         var context = authority.clientContext();
         var random = new Random(1);
         try (var churn = new RepeatedAction(number -> connectOnce(context, random, number))) {
-            awaitThousands(churn, 4);
+            awaitThousands(churn, 34);
             long warm = liveHeapBytes();
             awaitThousands(churn, 17);
             long end = liveHeapBytes();
             int connections = churn.stop();
 
             System.out.println("connections: " + connections + "; live heap: " + warm + " bytes, then " + end);
-            assertThat(connections).isGreaterThan(20_000);
+            assertThat(connections).isGreaterThan(50_000);
             assertThat(warm).isPositive();
-            assertThat(end - warm).isLessThan(2 << 20);
+            assertThat(end - warm).isLessThan(1 << 20);
         }
     }
 
