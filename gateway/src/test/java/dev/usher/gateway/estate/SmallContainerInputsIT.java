@@ -8,11 +8,12 @@ import dev.usher.gateway.testkit.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -157,11 +158,13 @@ class SmallContainerInputsIT {
                 .collect(Collectors.joining(","));
     }
 
-    private static <T> List<T> atOnce(int count, Callable<T> call) throws InterruptedException {
+    private static <T> List<T> atOnce(int count, Callable<T> call) throws InterruptedException, ExecutionException {
         try (var threads = Executors.newFixedThreadPool(count)) {
-            return threads.invokeAll(Collections.nCopies(count, call)).stream()
-                    .map(Future::resultNow)
-                    .toList();
+            var results = new ArrayList<T>();
+            for (var each : threads.invokeAll(Collections.nCopies(count, call))) {
+                results.add(each.get());
+            }
+            return results;
         }
     }
 }

@@ -3,14 +3,18 @@ package dev.usher.gateway.app.lockout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.foundation.time.Eventually;
+import dev.usher.gateway.core.model.TokenValue;
+import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestCertificates;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -76,10 +80,10 @@ class AppliedChangesIT {
                 .doesNotContain("(127.1.0.1)");
         assertThat(gateway.process().output())
                 .containsPattern("allowed.txt.*locked out 2 senders.*127.2.0.1 at listener agents .*acl_denied");
-        assertThat(gateway.adminApi().get("/api/v1/overview").json().getJsonArray("findings"))
-                .as("only the field sender, which needs a permission, has an address")
-                .allSatisfy(finding -> assertThat(finding.toString().replaceAll("\"sender\":\"[^\"]*\"", ""))
-                        .doesNotContain("127.2.0"));
+        assertThat(overviewForClusterReaders())
+                .as("the addresses of senders need the permission DEVICE_READ")
+                .contains("senders_locked_out")
+                .doesNotContain("127.2.0");
 
         Files.writeString(folder.resolve("allowed.txt"), SOURCES);
         awaitStatus(text -> !text.contains("locked out"));
@@ -160,6 +164,19 @@ class AppliedChangesIT {
 
     private String status() {
         return CommandResult.of(gateway.commandEnvironment(), "status").out();
+    }
+
+    /// Returns the overview as a new API token sees it whose only permission is CLUSTER_READ.
+    private String overviewForClusterReaders() throws IOException {
+        var token = TokenValue.generate(new SecureRandom());
+        edit("  api_tokens:\n", """
+                  api_tokens:
+                    - {name: reader, email: reader@example.com, digest: "%s", permissions: [CLUSTER_READ]}
+                """.formatted(token.digest()));
+        try (var reader = new AdminApi(URI.create(gateway.adminApi().url()).getPort(), token.reveal())) {
+            Eventually.holds("the token is known", LIMIT, () -> reader.statusOrZero("/api/v1/overview") == 200);
+            return reader.get("/api/v1/overview").body();
+        }
     }
 
     private void edit(String old, String next) throws IOException {
