@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MeshRosterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final String ABSENT_MEMBER = RosterRejectionReason.ABSENT_MEMBER.label();
 
     @TempDir
     private Path folder;
@@ -48,9 +47,6 @@ class MeshRosterIT {
 
             sharedRoster.awaitMembers("three sidecars with shared keys", 3);
             issuedRoster.awaitMembers("three sidecars with their own certificates", 3);
-            // The member list and the entries are read one after the other, so the first entry of a sidecar that is
-            // just joining can be rejected. That must not happen again once all sidecars have joined.
-            long whileJoining = sharedRoster.watcher.rejectionCounts().getOrDefault(ABSENT_MEMBER, 0L);
 
             issued.sidecar(2).destroyForcibly();
             issuedRoster.awaitMembers("the killed sidecar is absent", 2);
@@ -62,9 +58,7 @@ class MeshRosterIT {
                     "its Director is reported as unhealthy", LIMIT, () -> issuedRoster.hasState(3, State.UNHEALTHY));
             Eventually.holds("the other cluster is unaffected", LIMIT, () -> sharedRoster.hasState(3, State.HEALTHY));
             // On a busy machine a handshake may time out, and is repeated.
-            var rejections = sharedRoster.watcher.rejectionCounts();
-            assertThat(rejections.keySet()).isSubsetOf("timeout", ABSENT_MEMBER);
-            assertThat(rejections.getOrDefault(ABSENT_MEMBER, 0L)).isEqualTo(whileJoining);
+            assertThat(sharedRoster.watcher.rejectionCounts().keySet()).isSubsetOf("timeout");
         }
     }
 
