@@ -10,6 +10,7 @@ import dev.usher.membership.protocol.proto.DirectorState;
 import dev.usher.membership.protocol.proto.RosterEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,10 @@ final class RosterEntryTracker {
 
     private static final int VERSION_CHARACTERS_MAX = 64;
 
+    /// How long a Director's entries may name a member that is not listed before they count as rejected. Hazelcast
+    /// sends a client the member list apart from the entries, so the entry of a joining sidecar can arrive first.
+    private static final Duration MEMBER_LIST_LAG = Duration.ofSeconds(10);
+
     private final RosterEntryCodec codec;
     final RosterRejectionCounter rejections;
     private final Map<DirectorName, TrackedReport> trackedReports = new HashMap<>();
@@ -35,6 +40,9 @@ final class RosterEntryTracker {
 
     /// The Directors for which a replaced key has reported.
     private final Set<DirectorName> replaced = new HashSet<>();
+
+    /// When each Director's entry first named a member that was not listed, since its last accepted report.
+    private final Map<DirectorName, Long> unlistedSinceNanos = new HashMap<>();
 
     private RosterKeys keys = RosterKeys.UNKNOWN;
     private @Nullable RosterEntryVerifier verifier;
@@ -88,6 +96,12 @@ final class RosterEntryTracker {
         var decoded = codec.parse(director.value(), value);
         var report = decoded.report();
         var rejection = rejectionReason(director, report, decoded.entry(), before, members);
+        if (rejection == RosterRejectionReason.ABSENT_MEMBER && !members.containsKey(report.getMember())) {
+            long since = unlistedSinceNanos.computeIfAbsent(director, _ -> now);
+            if (now - since < MEMBER_LIST_LAG.toNanos()) {
+                return;
+            }
+        }
         if (rejection != null) {
             var detail = "member " + report.getMember() + ", sequence " + report.getSequence();
             rejections.onRejected(director, value, rejection, detail);
@@ -96,6 +110,7 @@ final class RosterEntryTracker {
             }
             return;
         }
+        unlistedSinceNanos.remove(director);
         reportKeys.put(director, keyOf(report));
         trackedReports.put(
                 director,
@@ -188,6 +203,7 @@ final class RosterEntryTracker {
         trackedReports.keySet().retainAll(directors);
         reportKeys.keySet().retainAll(directors);
         replaced.retainAll(directors);
+        unlistedSinceNanos.keySet().retainAll(directors);
     }
 
     /// The last accepted report of each Director that has a value in the map.

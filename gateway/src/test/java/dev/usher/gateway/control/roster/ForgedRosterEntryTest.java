@@ -17,6 +17,7 @@ import dev.usher.membership.protocol.proto.DirectorState;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,9 @@ class ForgedRosterEntryTest {
 
     @Test
     void aReportOfItsFormerMemberIsRejected() {
-        update(sign(ownKeys, report("gone", 99, DirectorState.DRAINING)));
+        var value = sign(ownKeys, report("gone", 99, DirectorState.DRAINING));
+        entries.update(DIRECTOR, value, MEMBERS, 0);
+        entries.update(DIRECTOR, value, MEMBERS, Duration.ofSeconds(10).toNanos());
 
         assertRejected(RosterRejectionReason.ABSENT_MEMBER);
     }

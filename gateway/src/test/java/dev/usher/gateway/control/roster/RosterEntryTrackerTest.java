@@ -8,6 +8,7 @@ import dev.usher.gateway.core.status.DirectorRosterEntry;
 import dev.usher.membership.protocol.RosterEntryCodec;
 import dev.usher.membership.protocol.proto.DirectorReport;
 import dev.usher.membership.protocol.proto.DirectorState;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class RosterEntryTrackerTest {
     private static final DirectorName DIRECTOR = new DirectorName("director-1");
     private static final Map<String, String> MEMBERS = Map.of("a", "director-1", "b", "director-2");
     private static final Map<String, String> FORMER_MEMBERS = Map.of("gone", "director-1");
+    private static final long LAG = Duration.ofSeconds(10).toNanos();
 
     private final RosterEntryCodec codec = new RosterEntryCodec("eu-west");
     private final RosterEntryTracker entries = new RosterEntryTracker(new ClusterName("eu-west"), null);
@@ -113,8 +115,9 @@ class RosterEntryTrackerTest {
         update("a", 8, 200);
         entries.update(DIRECTOR, new byte[] {1, 2, 3}, MEMBERS, 300);
         entries.update(DIRECTOR, encode(report("absent", 9).setState(DirectorState.DRAINING)), MEMBERS, 400);
-        entries.update(DIRECTOR, encode(report("b", 9).setState(DirectorState.DRAINING)), MEMBERS, 500);
-        entries.update(DIRECTOR, encode(report("a", 7).setState(DirectorState.DRAINING)), MEMBERS, 600);
+        entries.update(DIRECTOR, encode(report("absent", 9).setState(DirectorState.DRAINING)), MEMBERS, LAG + 400);
+        entries.update(DIRECTOR, encode(report("b", 9).setState(DirectorState.DRAINING)), MEMBERS, LAG + 500);
+        entries.update(DIRECTOR, encode(report("a", 7).setState(DirectorState.DRAINING)), MEMBERS, LAG + 600);
 
         assertThat(entry().state()).isEqualTo(DirectorRosterEntry.State.HEALTHY);
         assertThat(entry().changedAtNanos()).isEqualTo(200);
@@ -141,6 +144,31 @@ class RosterEntryTrackerTest {
 
         entries.update(DIRECTOR, encode(report("a", 1)), MEMBERS, 200);
         assertThat(entry().memberPresent()).isTrue();
+    }
+
+    @Test
+    void reportsThatAreReadBeforeTheirMemberIsListedDoNotCountAsRejected() {
+        entries.update(DIRECTOR, encode(report("a", 1)), Map.of(), 0);
+        entries.update(DIRECTOR, encode(report("a", 2)), Map.of(), LAG - 1);
+        assertThat(entries.latest(MEMBERS)).isEmpty();
+        update("a", 3, LAG);
+
+        // The sidecar restarts much later, and the list lags again.
+        entries.update(DIRECTOR, encode(report("restarted", 4)), MEMBERS, 9 * LAG);
+
+        assertThat(entry().changedAtNanos()).isEqualTo(LAG);
+        assertThat(entries.rejections.total(RosterRejectionReason.ABSENT_MEMBER))
+                .isZero();
+    }
+
+    @Test
+    void reportsOfMembersThatStayUnlistedCountAsRejected() {
+        entries.update(DIRECTOR, encode(report("x", 1)), MEMBERS, 0);
+        entries.update(DIRECTOR, encode(report("y", 2)), MEMBERS, LAG);
+
+        assertThat(entries.latest(MEMBERS)).isEmpty();
+        assertThat(entries.rejections.total(RosterRejectionReason.ABSENT_MEMBER))
+                .isEqualTo(1);
     }
 
     @Test
