@@ -183,10 +183,9 @@ public final class UpstreamEndpoint {
     }
 
     private static ConnectFailure connectFailure(Throwable cause) {
-        var message = cause.getMessage();
         return new ConnectFailure(
                 causedByGateway(cause) ? RejectionCause.OVERLOADED : RejectionCause.DIRECTOR_CONNECT_FAILED,
-                message == null ? cause.getClass().getSimpleName() : message,
+                SocketErrorText.of(cause),
                 cause instanceof ConnectTimeoutException);
     }
 

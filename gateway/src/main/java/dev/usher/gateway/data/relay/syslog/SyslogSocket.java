@@ -6,6 +6,7 @@ import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NamedHostConnections;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.SilentConnectionException;
+import dev.usher.gateway.data.relay.socket.SocketErrorText;
 import dev.usher.gateway.data.relay.tcp.TcpPeer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelOption;
@@ -185,7 +186,7 @@ public final class SyslogSocket implements StreamSocket, TcpPeer.Listener {
             var cause = error instanceof SilentConnectionException
                     ? RejectionCause.DIRECTOR_TIMEOUT
                     : RejectionCause.DIRECTOR_RESET;
-            listener.onBroken(cause, String.valueOf(error.getMessage()));
+            listener.onBroken(cause, SocketErrorText.of(error));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SocketErrorText;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -471,7 +472,7 @@ public final class ByteRelay implements TcpRelay {
         @Override
         public void onBroken(Throwable error) {
             if (connected && NetworkErrorDetector.causedByPeer(error)) {
-                end(RejectionCause.DIRECTOR_RESET, error.getMessage());
+                end(RejectionCause.DIRECTOR_RESET, SocketErrorText.of(error));
             } else if (connected) {
                 abort(callbacks.onInternalError(error));
             }
