@@ -35,6 +35,7 @@ class RolloutRunMessagesIT {
             assertThat(run.awaitExit(0))
                     .contains("DIRECTOR STEP STATE REQUESTS FAILED CUT MESSAGES\n")
                     .contains(protocol + "-1 done healthy 0 0 0 12\n", protocol + "-2 done healthy 0 0 0 30\n")
+                    .contains("done; it got no messages during the soak, so check yourself that it passes data on\n")
                     .contains("Meanwhile the Directors got 42 messages.")
                     .doesNotContain("requests");
             assertAStepCountsMessages(gateway, pool, protocol);

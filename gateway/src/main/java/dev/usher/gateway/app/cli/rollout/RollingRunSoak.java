@@ -87,7 +87,8 @@ final class RollingRunSoak {
         long messages = tally.messages(name);
         long failures = tally.failures(name);
         if (requests + messages + failures == 0) {
-            return "it got no " + (tally.hasMessages() ? "messages" : "traffic") + " to judge it by";
+            return "it got no " + (tally.hasMessages() ? "messages" : "traffic")
+                    + " during the soak, so check yourself that it passes data on";
         }
         return tally.hasMessages()
                 ? "it got " + AnswerTally.describeTraffic(messages, requests) + "; failed attempts: " + failures
