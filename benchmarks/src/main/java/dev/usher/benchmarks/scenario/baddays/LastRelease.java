@@ -40,6 +40,8 @@ public final class LastRelease {
                 badDaysOptions.addAll(List.of("--only", Options.value(arguments, argument)));
             } else if (argument.equals("--minutes")) {
                 fieldOptions.add("-Dfield.minutes=" + Integer.parseUnsignedInt(Options.value(arguments, argument)));
+            } else if (argument.equals("--events")) {
+                fieldOptions.add("-Dfield.events=" + Options.value(arguments, argument));
             } else if (argument.equals("--quick")) {
                 quick = true;
             } else if (argument.equals(BAD_DAYS) || argument.equals(TLS_COST)) {
@@ -49,8 +51,8 @@ public final class LastRelease {
                 // number and draw a different seed for each build.
                 scenarios.add(Long.toString(Long.parseLong(argument)));
             } else {
-                throw new IllegalArgumentException(
-                        argument + " (expected: bad-days, tls-cost, SEED, --days DAYS, --minutes N, --quick)");
+                throw new IllegalArgumentException(argument
+                        + " (expected: bad-days, tls-cost, SEED, --days DAYS, --events KINDS, --minutes N, --quick)");
             }
         }
         if (scenarios.isEmpty()) {
