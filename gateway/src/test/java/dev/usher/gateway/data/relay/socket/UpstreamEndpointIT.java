@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -22,7 +23,7 @@ class UpstreamEndpointIT {
         var eventLoop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()).next();
         // A socket that is bound and does not listen keeps its port closed.
         try (var closed = new Socket()) {
-            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             var bootstrap = new Bootstrap().group(eventLoop).channel(EpollSocketChannel.class);
             var endpoint = new UpstreamEndpoint(bootstrap, HostLookup.of("127.0.0.1"), closed.getLocalPort(), null);
             var failure = new CompletableFuture<ConnectFailure>();
