@@ -41,8 +41,11 @@ final class RosterEntryTracker {
     /// The Directors for which a replaced key has reported.
     private final Set<DirectorName> replaced = new HashSet<>();
 
-    /// When each Director's entry first named a member that was not listed, since its last accepted report.
+    /// When the wait for the member list began, for each Director whose entry names a member that is not listed.
     private final Map<DirectorName, Long> unlistedSinceNanos = new HashMap<>();
+
+    /// The last member of each Director that was still not listed at the end of that wait.
+    private final Map<DirectorName, String> overdueMembers = new HashMap<>();
 
     private RosterKeys keys = RosterKeys.UNKNOWN;
     private @Nullable RosterEntryVerifier verifier;
@@ -96,11 +99,10 @@ final class RosterEntryTracker {
         var decoded = codec.parse(director.value(), value);
         var report = decoded.report();
         var rejection = rejectionReason(director, report, decoded.entry(), before, members);
-        if (rejection == RosterRejectionReason.ABSENT_MEMBER && !members.containsKey(report.getMember())) {
-            long since = unlistedSinceNanos.computeIfAbsent(director, _ -> now);
-            if (now - since < MEMBER_LIST_LAG.toNanos()) {
-                return;
-            }
+        if (rejection == RosterRejectionReason.ABSENT_MEMBER
+                && !members.containsKey(report.getMember())
+                && tryAwaitListing(director, report.getMember(), now)) {
+            return;
         }
         if (rejection != null) {
             var detail = "member " + report.getMember() + ", sequence " + report.getSequence();
@@ -118,6 +120,21 @@ final class RosterEntryTracker {
                         ? new TrackedReport(report, ByteBuffer.wrap(value), before.changed, before.changedAtNanos)
                         : new TrackedReport(report, ByteBuffer.wrap(value), before != null, now));
         rejections.onAccepted(director);
+    }
+
+    /// Begins or continues the wait for `member` to be listed, and returns false once that wait is over. The next
+    /// member of the same Director, such as a restarted sidecar, then gets a new wait.
+    private boolean tryAwaitListing(DirectorName director, String member, long now) {
+        if (member.equals(overdueMembers.get(director))) {
+            return false;
+        }
+        long since = unlistedSinceNanos.computeIfAbsent(director, _ -> now);
+        if (now - since < MEMBER_LIST_LAG.toNanos()) {
+            return true;
+        }
+        unlistedSinceNanos.remove(director);
+        overdueMembers.put(director, member);
+        return false;
     }
 
     private @Nullable RosterRejectionReason rejectionReason(
@@ -204,6 +221,7 @@ final class RosterEntryTracker {
         reportKeys.keySet().retainAll(directors);
         replaced.retainAll(directors);
         unlistedSinceNanos.keySet().retainAll(directors);
+        overdueMembers.keySet().retainAll(directors);
     }
 
     /// The last accepted report of each Director that has a value in the map.

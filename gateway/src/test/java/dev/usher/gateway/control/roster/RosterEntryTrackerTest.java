@@ -162,6 +162,19 @@ class RosterEntryTrackerTest {
     }
 
     @Test
+    void theSuccessorOfASidecarThatWasNeverListedDoesNotCountAsRejected() {
+        var last = encode(report("died", 1));
+        entries.update(DIRECTOR, last, MEMBERS, 0);
+        entries.update(DIRECTOR, last, MEMBERS, LAG);
+        entries.update(DIRECTOR, last, MEMBERS, 9 * LAG);
+
+        entries.update(DIRECTOR, encode(report("successor", 2)), MEMBERS, 9 * LAG + 1);
+
+        assertThat(entries.rejections.total(RosterRejectionReason.ABSENT_MEMBER))
+                .isEqualTo(1);
+    }
+
+    @Test
     void reportsOfMembersThatStayUnlistedCountAsRejected() {
         entries.update(DIRECTOR, encode(report("x", 1)), MEMBERS, 0);
         entries.update(DIRECTOR, encode(report("y", 2)), MEMBERS, LAG);
