@@ -182,6 +182,7 @@ class ByteRelayIT {
 
             expectReset(device);
             assertThat(gateway.logEntry(0).cause()).isEqualTo(RejectionCause.DIRECTOR_RESET);
+            assertThat(gateway.logEntry(0).detail()).isEqualTo("Connection reset by peer");
         }
     }
 
