@@ -23,6 +23,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +149,7 @@ class ForgottenConnectionIT {
                         stub.send(WebSocketFrames.ACCEPT + "\r\n");
                         stub.awaitEnd();
                     });
-                    var gateway = start("http", director.port(), "1s")) {
+                    var gateway = start("http, timeouts: {response: 3s}", director.port(), "1s")) {
                 try (var agent = RawClient.connect(gateway.port())) {
                     agent.socket().setSoTimeout((int) PATIENCE.toMillis());
                     agent.send(WebSocketFrames.request("/", "")).reply(true);
@@ -160,6 +161,72 @@ class ForgottenConnectionIT {
                     assertThat(closeFrame.charAt(2) << 8 | closeFrame.charAt(3)).isEqualTo(1012);
                 }
                 assertGivenUp(gateway, 0);
+            }
+        });
+    }
+
+    /// In the second case, the gateway has closed its socket long before the packets pass again. The kernel's next
+    /// retransmission then comes after about 105 s, when Linux by default has given a closed socket up.
+    @ParameterizedTest
+    @CsvSource({"1m, 0, 40", "3s, 55, 70"})
+    void theMessagesOfAClosedWebSocketArriveIfThePacketsPassAgain(
+            String response, int laterSeconds, int patienceSeconds) throws IOException {
+        var beforeCloseFrame = WebSocketFrames.maskedText("first");
+        var afterCloseFrame = WebSocketFrames.maskedText("second") + WebSocketFrames.maskedClose(1012);
+        inNamespace(() -> {
+            try (var director = new SocketDirector("a");
+                    var gateway = start("http, timeouts: {response: " + response + "}", director.port(), "1s");
+                    var agent = RawClient.connect(gateway.port())) {
+                agent.socket().setSoTimeout((int) PATIENCE.toMillis());
+                agent.send(WebSocketFrames.request("/", ""));
+                try (var accepted = director.accept()) {
+                    acceptWebSocket(accepted);
+                    agent.reply(true);
+
+                    forget(director.port());
+                    var closeFrame = WebSocketFrames.close(1012, "director_reset");
+                    assertThat(agent.send(beforeCloseFrame).read(closeFrame.length()))
+                            .isEqualTo(closeFrame);
+                    agent.send(afterCloseFrame);
+                    pause(Duration.ofSeconds(laterSeconds));
+                    firewall.passAll();
+
+                    accepted.setSoTimeout(patienceSeconds * 1000);
+                    expect(accepted, beforeCloseFrame + afterCloseFrame);
+                }
+            }
+        });
+    }
+
+    private static void acceptWebSocket(Socket accepted) throws IOException {
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            var next = Sockets.read(accepted, 1);
+            assertThat(next).as("the next byte of the request").isNotEmpty();
+            head.append(next);
+        }
+        write(accepted, WebSocketFrames.ACCEPT + "\r\n");
+    }
+
+    @Test
+    void aTcpStreamThatItsDeviceHasEndedArrivesIfThePacketsPassAgain() throws IOException {
+        inNamespace(() -> {
+            try (var director = new SocketDirector("a");
+                    var gateway = start("tcp", director.port(), "1s");
+                    var device = Sockets.connect(gateway.port())) {
+                write(device, "first");
+                try (var accepted = director.accept()) {
+                    expect(accepted, "first");
+
+                    forget(director.port());
+                    write(device, "second");
+                    device.shutdownOutput();
+                    pause(Duration.ofSeconds(20));
+                    firewall.passAll();
+
+                    accepted.setSoTimeout((int) PATIENCE.toMillis());
+                    assertThat(Sockets.readToEnd(accepted)).isEqualTo("second");
+                }
             }
         });
     }

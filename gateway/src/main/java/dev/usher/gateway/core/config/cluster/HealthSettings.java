@@ -63,7 +63,7 @@ public record HealthSettings(
                     .tagged(Since.level(3))
                     .doc("A slow Director that answers neither a check nor traffic for this long, and at least"
                             + " for `timeout`, is unhealthy. A single connection whose packets stay unacknowledged"
-                            + " for longer is reset."),
+                            + " for longer is given up."),
             Keys.integer("healthy_after", 2, 1, 100)
                     .doc("Successful checks in a row that make a Director healthy again."),
             Keys.integer("unhealthy_after", 2, 1, 100)

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Resets the connections to Directors whose packets stay unacknowledged, as when a firewall has forgotten them. Health
+/// Gives up the connections to Directors whose packets stay unacknowledged, as when a firewall has forgotten them.
+/// Health
 /// checks do not notice that, because they use other connections.
 ///
 /// It asks the kernel about each socket from time to time, so it costs an exchange nothing and works for every
@@ -40,6 +41,10 @@ public final class ConnectionWatchdog {
     /// The shortest time between two runs. A peer needs time to answer between two readings, also when runs that
     /// were late follow each other at once.
     private static final long RUN_GAP_NANOS_MIN = Duration.ofMillis(400).toNanos();
+
+    /// How long the kernel repeats the bytes of a connection that a handler has kept. Linux allows an open socket
+    /// about that long, but by default sends the last retransmission of a closed socket after about 50 s.
+    private static final Duration KEPT_BYTES_TIMEOUT = Duration.ofMinutes(15);
 
     private static final long WARNING_GAP_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -97,6 +102,7 @@ public final class ConnectionWatchdog {
         final AcknowledgementWait wait = new AcknowledgementWait();
         long dueNanos;
         boolean hasKeepalive;
+        boolean givenUp;
 
         Watch(EpollSocketChannel socket, Target target, boolean multiplexed, long dueNanos) {
             this.socket = socket;
@@ -123,14 +129,14 @@ public final class ConnectionWatchdog {
         return watch == null ? 0 : watch.wait.silentNanos();
     }
 
-    /// Reads the TCP state of the sockets that are due, and resets the connections that are lost. Call it twice a
+    /// Reads the TCP state of the sockets that are due, and gives up the connections that are lost. Call it twice a
     /// second.
     public void run(long nowNanos) {
         if (nowNanos - lastRunNanos < RUN_GAP_NANOS_MIN) {
             return;
         }
         lastRunNanos = nowNanos;
-        watches.removeIf(watch -> !watch.socket.isOpen());
+        watches.removeIf(watch -> watch.givenUp || !watch.socket.isOpen());
         // A reset runs the handlers of its connection, which may close others.
         for (int i = 0; i < watches.size(); i++) {
             var watch = watches.get(i);
@@ -175,13 +181,20 @@ public final class ConnectionWatchdog {
         }
     }
 
-    /// Warns of the lost connection, tells its handlers, and resets it. After a regular close, the kernel would go
-    /// on sending bytes that the gateway has counted as failed.
+    /// Warns of the lost connection, tells its handlers, and resets it unless a handler keeps it. After a regular
+    /// close, the kernel would go on sending a request or syslog that the gateway has counted as failed.
     private static void giveUp(Watch watch, long nowNanos) {
         watch.target.warn(nowNanos);
+        watch.givenUp = true;
+        var silence = new SilentConnectionException();
         watch.socket.config().setSoLinger(0);
-        watch.socket.pipeline().fireExceptionCaught(new SilentConnectionException());
-        if (watch.socket.isOpen()) {
+        watch.socket.pipeline().fireExceptionCaught(silence);
+        if (!watch.socket.isOpen()) {
+            return;
+        }
+        if (silence.isConnectionKept()) {
+            watch.socket.config().setSoLinger(-1).setTcpUserTimeout((int) KEPT_BYTES_TIMEOUT.toMillis());
+        } else {
             new OutputShutdown(watch.socket).reset();
         }
     }

@@ -469,6 +469,13 @@ public final class ByteRelay implements TcpRelay {
             }
         }
 
+        /// Keeps the connection, because a reset would discard the end of the Device's stream. The relay then ends
+        /// after `timeouts.response`, as every half-closed one does.
+        @Override
+        public boolean keepsSilentConnection() {
+            return true;
+        }
+
         @Override
         public void onBroken(Throwable error) {
             if (connected && NetworkErrorDetector.causedByPeer(error)) {

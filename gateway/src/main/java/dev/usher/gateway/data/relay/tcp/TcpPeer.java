@@ -4,6 +4,7 @@ import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -60,6 +61,12 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
         /// Called when waiting bytes have been written, so that the connection is writable again.
         default void onWritable() {}
+
+        /// Returns whether a connection whose output has ended in order stays open when the peer no longer
+        /// acknowledges packets, so that the output can still arrive. Otherwise the connection breaks.
+        default boolean keepsSilentConnection() {
+            return false;
+        }
 
         /// Called when the connection has broken and is closed. It is not called after [TcpPeer#close] or
         /// [TcpPeer#reset].
@@ -287,7 +294,13 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
-        fail(error);
+        if (error instanceof SilentConnectionException silence
+                && connected().output.complete()
+                && listener.keepsSilentConnection()) {
+            silence.keepConnection();
+        } else {
+            fail(error);
+        }
     }
 
     /// Whether the connection is open, uses epoll and has no handler such as TLS before this one, so that its bytes

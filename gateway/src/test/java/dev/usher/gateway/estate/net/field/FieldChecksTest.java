@@ -52,6 +52,18 @@ class FieldChecksTest {
     }
 
     @Test
+    void aForgottenConnectionExcusesOnlyTheDelayOfWebSocketMessagesOfItsFirstMinute() {
+        happen(Kind.CONNECTIONS_FORGOTTEN, "host1", "", 100, 190);
+        List.of(105, 170).forEach(second -> send(Way.WEBSOCKET, Right.ALLOWED, second, Attempt.OK));
+        send(Way.TCP_TCP, Right.ALLOWED, 106, Attempt.OK);
+        history.messages()
+                .values()
+                .forEach(message -> message.arrivals().add(new Arrival("host1", 300_000, true, false)));
+
+        assertThat(violations()).contains("#170", "#106").doesNotContain("#105");
+    }
+
+    @Test
     void aFullDirectorMustGetItsCapacityAndTheStatusMustSayThatTheClusterIsFull() {
         happen(Kind.ALL_DIRECTORS_FULL, "host1", "2000 ms, the status does not say so", 100, 104);
         send(Way.HTTP, Right.ALLOWED, 101, Attempt.OK, "host1");

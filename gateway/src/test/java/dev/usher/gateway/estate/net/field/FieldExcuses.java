@@ -299,6 +299,8 @@ final class FieldExcuses {
                 .filter(_ -> message.suspect())
                 .flatMap(this::refusal)
                 .findFirst()
+                .or(() -> FieldConnectionFaults.forgotten(history, sent - SLACK, sent + SLACK)
+                        .filter(_ -> message.way() == Way.WEBSOCKET))
                 .or(() -> obstacle(sent, sent + REPLAY / 2).flatMap(_ -> obstacle(arrived - REPLAY, arrived)));
     }
 

@@ -14,6 +14,10 @@ public interface UpgradedExchange {
 
     void onDirectorHalfClose();
 
+    /// Closes the WebSocket because the Director no longer acknowledges the packets of its connection. What the
+    /// client sends until it answers the close frame is still written to that connection.
+    void onDirectorSilent();
+
     void onResponseFailure(ResponseFailure kind, String reason);
 
     boolean onInternalError(Throwable error);

@@ -353,7 +353,10 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (NetworkErrorDetector.causedByPeer(cause)) {
+        if (cause instanceof SilentConnectionException silence && exchange != null && webSocket != null) {
+            silence.keepConnection();
+            webSocket.onDirectorSilent();
+        } else if (NetworkErrorDetector.causedByPeer(cause)) {
             // When reading fails, Netty closes the channel. When writing fails, there may still be a
             // response to read.
             connectionBroken = true;

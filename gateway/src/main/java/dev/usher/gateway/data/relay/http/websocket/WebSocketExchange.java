@@ -8,6 +8,7 @@ import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.data.relay.http.exchange.ResponseFailure;
 import dev.usher.gateway.data.relay.http.exchange.UpgradedExchange;
 import dev.usher.gateway.data.relay.http.message.HttpHead;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.Objects;
@@ -134,6 +135,12 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
         directorEnded = true;
         toClient.onEnd();
         endFinishedSides();
+    }
+
+    @Override
+    public void onDirectorSilent() {
+        summary.setDetail(SilentConnectionException.REASON);
+        reject(RejectionCause.DIRECTOR_RESET);
     }
 
     @Override
