@@ -76,6 +76,7 @@ final class RosterEntryTracker {
     void update(DirectorName director, byte @Nullable [] value, Map<String, String> members, long now) {
         var before = trackedReports.get(director);
         if (value == null) {
+            unlistedSinceNanos.remove(director);
             // Keeps the last report, as without it an older one could be replayed as new.
             trackedReports.put(
                     director,

@@ -175,6 +175,17 @@ class RosterEntryTrackerTest {
     }
 
     @Test
+    void theRemovalOfAnEntryEndsTheWaitForItsMember() {
+        entries.update(DIRECTOR, encode(report("died", 1)), MEMBERS, 0);
+        entries.update(DIRECTOR, null, MEMBERS, 1);
+
+        entries.update(DIRECTOR, encode(report("successor", 2)), MEMBERS, 9 * LAG);
+
+        assertThat(entries.rejections.total(RosterRejectionReason.ABSENT_MEMBER))
+                .isZero();
+    }
+
+    @Test
     void reportsOfMembersThatStayUnlistedCountAsRejected() {
         entries.update(DIRECTOR, encode(report("x", 1)), MEMBERS, 0);
         entries.update(DIRECTOR, encode(report("y", 2)), MEMBERS, LAG);

@@ -2,8 +2,7 @@ package dev.usher.gateway.data.relay.socket;
 
 import java.io.IOException;
 
-/// Tells the handlers of a connection to a Director that [ConnectionWatchdog] gives it up. The watchdog then resets
-/// the connection, unless a handler has called [#keepConnection].
+/// Tells the handlers of a connection to a Director that [ConnectionWatchdog] is about to reset it.
 public final class SilentConnectionException extends IOException {
 
     /// What the Director did, for the access log.
@@ -11,22 +10,7 @@ public final class SilentConnectionException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    private boolean connectionKept;
-
     SilentConnectionException() {
         super(REASON);
-    }
-
-    /// Leaves the connection open, so that the bytes that were written to it still arrive if the network recovers.
-    /// The handler must close the connection itself within a time limit.
-    ///
-    /// A handler calls this method only if the gateway does not send those bytes again, and if the Director cannot
-    /// take a part of a message for a whole one.
-    public void keepConnection() {
-        connectionKept = true;
-    }
-
-    boolean isConnectionKept() {
-        return connectionKept;
     }
 }
