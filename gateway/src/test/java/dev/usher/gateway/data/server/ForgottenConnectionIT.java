@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A firewall drops the packets of the gateway's open connections to a Director, while new connections work. Each test
 /// runs in a network namespace of its own.
@@ -141,8 +142,9 @@ class ForgottenConnectionIT {
         });
     }
 
-    @Test
-    void aWebSocketIsClosed() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWebSocketIsClosed(boolean agentLeaves) throws IOException {
         inNamespace(() -> {
             try (var director = StubDirector.scripted("a", stub -> {
                         stub.head();
@@ -159,8 +161,12 @@ class ForgottenConnectionIT {
                     var closeFrame =
                             agent.send(WebSocketFrames.maskedText("event")).read(4);
                     assertThat(closeFrame.charAt(2) << 8 | closeFrame.charAt(3)).isEqualTo(1012);
+                    if (!agentLeaves) {
+                        assertGivenUp(gateway, 0);
+                    }
                 }
                 assertGivenUp(gateway, 0);
+                assertDirectorHasFailedOnce(gateway);
             }
         });
     }
@@ -198,6 +204,36 @@ class ForgottenConnectionIT {
         });
     }
 
+    /// The Agent sends more than the kernel takes, so the gateway has stopped reading it when the connection is given
+    /// up.
+    @Test
+    void theBacklogOfABusyWebSocketArrivesIfThePacketsPassAgainInTime() throws IOException {
+        var frames = WebSocketFrames.maskedText("x".repeat(100)).repeat(150_000) + WebSocketFrames.maskedClose(1012);
+        inNamespace(() -> {
+            try (var director = new SocketDirector("a");
+                    var gateway = start("http", director.port(), "1s");
+                    var agent = RawClient.connect(gateway.port())) {
+                agent.socket().setSoTimeout((int) PATIENCE.toMillis());
+                agent.send(WebSocketFrames.request("/", ""));
+                try (var accepted = director.accept()) {
+                    acceptWebSocket(accepted);
+                    agent.reply(true);
+
+                    forget(director.port());
+                    var sending = new FutureTask<>(() -> agent.send(frames));
+                    Thread.ofVirtual().start(sending);
+                    agent.read(4);
+                    pause(Duration.ofSeconds(3));
+                    assertThat(sending).as("the Agent is held back").isNotDone();
+                    firewall.passAll();
+
+                    accepted.setSoTimeout((int) PATIENCE.toMillis());
+                    assertThat(Sockets.read(accepted, frames.length()).length()).isEqualTo(frames.length());
+                }
+            }
+        });
+    }
+
     private static void acceptWebSocket(Socket accepted) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -226,6 +262,29 @@ class ForgottenConnectionIT {
 
                     accepted.setSoTimeout((int) PATIENCE.toMillis());
                     assertThat(Sockets.readToEnd(accepted)).isEqualTo("second");
+                }
+            }
+        });
+    }
+
+    @Test
+    void aTcpStreamThatItsDeviceHasEndedFailsIfThePacketsStayDropped() throws IOException {
+        inNamespace(() -> {
+            try (var director = new SocketDirector("a");
+                    var gateway = start("tcp, timeouts: {response: 20s}", director.port(), "1s");
+                    var device = Sockets.connect(gateway.port())) {
+                device.setSoTimeout((int) PATIENCE.toMillis());
+                write(device, "first");
+                try (var accepted = director.accept()) {
+                    expect(accepted, "first");
+
+                    forget(director.port());
+                    write(device, "second");
+                    device.shutdownOutput();
+
+                    Sockets.expectReset(device);
+                    assertGivenUp(gateway, 0);
+                    assertDirectorHasFailedOnce(gateway);
                 }
             }
         });
@@ -377,6 +436,10 @@ class ForgottenConnectionIT {
     private static void assertGivenUp(TestGateway gateway, int entry) {
         assertThat(gateway.logEntry(entry).cause()).isEqualTo(RejectionCause.DIRECTOR_RESET);
         assertThat(gateway.logEntry(entry).detail()).isEqualTo(REASON);
+    }
+
+    private static void assertDirectorHasFailedOnce(TestGateway gateway) {
+        assertThat(gateway.metrics()).containsPattern("usher_director_requests_total.*outcome=\"failed\"} 1.0");
     }
 
     private void forget(int port) {

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Gives up the connections to Directors whose packets stay unacknowledged, as when a firewall has forgotten them.
-/// Health
-/// checks do not notice that, because they use other connections.
+/// Health checks do not notice that, because they use other connections.
 ///
 /// It asks the kernel about each socket from time to time, so it costs an exchange nothing and works for every
 /// protocol. `TCP_USER_TIMEOUT` would also end the connections of a Director that is slow to read. Only the epoll
@@ -186,16 +185,20 @@ public final class ConnectionWatchdog {
     private static void giveUp(Watch watch, long nowNanos) {
         watch.target.warn(nowNanos);
         watch.givenUp = true;
-        var silence = new SilentConnectionException();
-        watch.socket.config().setSoLinger(0);
-        watch.socket.pipeline().fireExceptionCaught(silence);
-        if (!watch.socket.isOpen()) {
-            return;
-        }
-        if (silence.isConnectionKept()) {
-            watch.socket.config().setSoLinger(-1).setTcpUserTimeout((int) KEPT_BYTES_TIMEOUT.toMillis());
-        } else {
+        var config = watch.socket.config().setSoLinger(0);
+        watch.socket.pipeline().fireExceptionCaught(new SilentConnectionException());
+        if (watch.socket.isOpen() && config.getSoLinger() == 0) {
             new OutputShutdown(watch.socket).reset();
         }
+    }
+
+    /// Prevents the reset that a [SilentConnectionException] announces, so that the bytes which were written to
+    /// `channel` still arrive if the network recovers. The caller must close the connection itself within a
+    /// time limit.
+    ///
+    /// A handler calls this method only if the gateway does not send those bytes again, and if the Director cannot
+    /// take a part of a message for a whole one.
+    public static void keep(Channel channel) {
+        ((EpollSocketChannel) channel).config().setSoLinger(-1).setTcpUserTimeout((int) KEPT_BYTES_TIMEOUT.toMillis());
     }
 }

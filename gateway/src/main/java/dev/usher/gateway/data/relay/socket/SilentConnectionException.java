@@ -2,7 +2,8 @@ package dev.usher.gateway.data.relay.socket;
 
 import java.io.IOException;
 
-/// Tells the handlers of a connection to a Director that [ConnectionWatchdog] is about to reset it.
+/// Tells the handlers of a connection to a Director that [ConnectionWatchdog] is about to reset it. A handler can
+/// prevent the reset with [ConnectionWatchdog#keep].
 public final class SilentConnectionException extends IOException {
 
     /// What the Director did, for the access log.

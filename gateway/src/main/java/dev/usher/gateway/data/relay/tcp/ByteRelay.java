@@ -8,6 +8,7 @@ import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.data.director.EndpointHealth;
 import dev.usher.gateway.data.relay.socket.ConnectFailure;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
+import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import dev.usher.gateway.data.relay.socket.SocketErrorText;
 import dev.usher.gateway.data.relay.socket.SocketSplicer;
 import io.netty.buffer.ByteBuf;
@@ -65,6 +66,10 @@ public final class ByteRelay implements TcpRelay {
     private boolean discardedData;
     private boolean deviceBroken;
     private boolean directorEnded;
+
+    /// Whether the Director has stopped acknowledging the end of the Device's stream, and has sent nothing since.
+    private boolean directorSilent;
+
     private boolean lastReadWasFull;
     private boolean ended;
     private long lastActivityNanos;
@@ -222,7 +227,11 @@ public final class ByteRelay implements TcpRelay {
         boolean halfClosed = (deviceEnded || directorEnded) && pending == 0;
         if (idleNanos >= timeouts.idle().toNanos()
                 || halfClosed && idleNanos >= timeouts.response().toNanos()) {
-            abort(RejectionCause.IDLE_TIMEOUT);
+            if (directorSilent) {
+                abort(RejectionCause.DIRECTOR_RESET, SilentConnectionException.REASON);
+            } else {
+                abort(RejectionCause.IDLE_TIMEOUT);
+            }
         } else if (pending > 0 && idleNanos >= STALL_NANOS && callbacks.isMemoryShort()) {
             end(RejectionCause.OVERLOADED, "one side did not read while buffer memory was short");
         }
@@ -333,7 +342,7 @@ public final class ByteRelay implements TcpRelay {
     ///
     /// @param detail an explanation for the access log; null for none
     public void abort(RejectionCause cause, @Nullable String detail) {
-        discardedData |= director != null && director.peer.pendingBytes() > 0;
+        discardedData |= directorSilent || director != null && director.peer.pendingBytes() > 0;
         end(cause, detail);
     }
 
@@ -438,6 +447,7 @@ public final class ByteRelay implements TcpRelay {
 
         @Override
         public void onData(ByteBuf data) {
+            directorSilent = false;
             if (deviceBroken || closedForReconnect) {
                 data.release();
                 return;
@@ -469,10 +479,11 @@ public final class ByteRelay implements TcpRelay {
             }
         }
 
-        /// Keeps the connection, because a reset would discard the end of the Device's stream. The relay then ends
-        /// after `timeouts.response`, as every half-closed one does.
+        /// Keeps the connection, because a reset would discard the end of the Device's stream. The relay then
+        /// fails after `timeouts.response`, unless the Director is heard again.
         @Override
-        public boolean keepsSilentConnection() {
+        public boolean tryKeepSilentConnection() {
+            directorSilent = true;
             return true;
         }
 

@@ -2,6 +2,7 @@ package dev.usher.gateway.data.relay.tcp;
 
 import dev.usher.gateway.data.delivery.tcp.StreamSocket;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.OutputShutdown;
 import dev.usher.gateway.data.relay.socket.ReadBatching;
 import dev.usher.gateway.data.relay.socket.SilentConnectionException;
@@ -62,9 +63,9 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
         /// Called when waiting bytes have been written, so that the connection is writable again.
         default void onWritable() {}
 
-        /// Returns whether a connection whose output has ended in order stays open when the peer no longer
-        /// acknowledges packets, so that the output can still arrive. Otherwise the connection breaks.
-        default boolean keepsSilentConnection() {
+        /// Called when the peer no longer acknowledges packets after the output has ended in order. Returns true to
+        /// keep the connection open, so that the output can still arrive. Otherwise the connection breaks.
+        default boolean tryKeepSilentConnection() {
             return false;
         }
 
@@ -294,10 +295,10 @@ public final class TcpPeer extends ChannelInboundHandlerAdapter implements Socke
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
-        if (error instanceof SilentConnectionException silence
+        if (error instanceof SilentConnectionException
                 && connected().output.complete()
-                && listener.keepsSilentConnection()) {
-            silence.keepConnection();
+                && listener.tryKeepSilentConnection()) {
+            ConnectionWatchdog.keep(channel());
         } else {
             fail(error);
         }

@@ -449,6 +449,14 @@ public abstract class RelayedExchange {
     /// Releases a Director that will not answer, or not completely, and reports the failure if the Director is
     /// at fault. The request is then retried, or the exchange ends.
     public void onResponseFailure(ResponseFailure kind, String reason) {
+        releaseSlotAsFailed(kind, reason);
+        releaseDirector(reason, false);
+        onDirectorLost(RejectionCause.DIRECTOR_RESET, kind);
+    }
+
+    /// Records the failure, and reports it if the Director is at fault. The exchange then no longer counts as in
+    /// flight at the Director, but keeps its stream.
+    protected void releaseSlotAsFailed(ResponseFailure kind, String reason) {
         // A Director may reset a WebSocket that the gateway is closing.
         boolean fault = kind.isDirectorsFault() && summary.cause == null;
         if (fault) {
@@ -456,8 +464,7 @@ public abstract class RelayedExchange {
         }
         summary.unprocessed = kind.isUnprocessed();
         summary.failure = kind;
-        releaseDirector(reason, fault);
-        onDirectorLost(RejectionCause.DIRECTOR_RESET, kind);
+        releaseSlot(fault);
     }
 
     /// Counts the request at its Director's endpoint as refused, and then as failed. If all Directors break off
@@ -475,11 +482,15 @@ public abstract class RelayedExchange {
         }
     }
 
-    private void releaseDirector(String reason, boolean fault) {
+    private void releaseSlot(boolean fault) {
         if (slot != null) {
             slot.release(fault);
             slot = null;
         }
+    }
+
+    private void releaseDirector(String reason, boolean fault) {
+        releaseSlot(fault);
         detach(false);
         summary.detail = reason;
     }

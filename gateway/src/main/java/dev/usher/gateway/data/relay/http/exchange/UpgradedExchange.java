@@ -14,8 +14,8 @@ public interface UpgradedExchange {
 
     void onDirectorHalfClose();
 
-    /// Closes the WebSocket because the Director no longer acknowledges the packets of its connection. What the
-    /// client sends until it answers the close frame is still written to that connection.
+    /// Counts the WebSocket as failed and drains it, because the Director no longer acknowledges the packets of its
+    /// connection. That connection stays open during the drain, in case the network recovers.
     void onDirectorSilent();
 
     void onResponseFailure(ResponseFailure kind, String reason);

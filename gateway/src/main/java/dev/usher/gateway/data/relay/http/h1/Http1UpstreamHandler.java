@@ -13,6 +13,7 @@ import dev.usher.gateway.data.relay.http.message.IncrementalHeadParser;
 import dev.usher.gateway.data.relay.http.message.PendingInput;
 import dev.usher.gateway.data.relay.http.websocket.WebSocketAcceptance;
 import dev.usher.gateway.data.relay.socket.ChannelReading;
+import dev.usher.gateway.data.relay.socket.ConnectionWatchdog;
 import dev.usher.gateway.data.relay.socket.NetworkErrorDetector;
 import dev.usher.gateway.data.relay.socket.SilentConnectionException;
 import io.netty.buffer.ByteBuf;
@@ -353,8 +354,8 @@ final class Http1UpstreamHandler extends SimpleChannelInboundHandler<ByteBuf> im
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof SilentConnectionException silence && exchange != null && webSocket != null) {
-            silence.keepConnection();
+        if (cause instanceof SilentConnectionException && exchange != null && webSocket != null) {
+            ConnectionWatchdog.keep(channel());
             webSocket.onDirectorSilent();
         } else if (NetworkErrorDetector.causedByPeer(cause)) {
             // When reading fails, Netty closes the channel. When writing fails, there may still be a

@@ -54,6 +54,7 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     private State state = State.OPEN;
     private boolean directorEnded;
+    private boolean directorSilent;
     private long clientDeadlineNanos;
     private long deadlineNanos;
 
@@ -139,8 +140,11 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     @Override
     public void onDirectorSilent() {
-        summary.setDetail(SilentConnectionException.REASON);
-        reject(RejectionCause.DIRECTOR_RESET);
+        directorSilent = true;
+        releaseSlotAsFailed(ResponseFailure.DIRECTOR_FAILED, SilentConnectionException.REASON);
+        if (state == State.OPEN) {
+            drain(RejectionCause.DIRECTOR_RESET);
+        }
     }
 
     @Override
@@ -304,8 +308,10 @@ public final class WebSocketExchange extends RelayedExchange implements Upgraded
 
     private void finish() {
         var closeCause = summary.cause();
-        boolean delivered = directorFrames.closeFrameSeen() && upstream.pendingBytes() == 0;
-        if (closeCause != null && !delivered && summary.detail() == null) {
+        boolean delivered = !directorSilent && directorFrames.closeFrameSeen() && upstream.pendingBytes() == 0;
+        if (directorSilent) {
+            summary.setDetail(SilentConnectionException.REASON);
+        } else if (closeCause != null && !delivered && summary.detail() == null) {
             summary.setDetail("the Director did not answer the close frame, and may not have read everything");
         }
         summary.setCompleted(delivered
