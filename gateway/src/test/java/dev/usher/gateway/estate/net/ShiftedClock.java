@@ -37,6 +37,8 @@ public final class ShiftedClock {
                 "env",
                 "LD_PRELOAD=" + LIBRARY,
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                // A real step leaves the times of files alone. Java would reject its start-up cache if they changed.
+                "NO_FAKE_STAT=1",
                 // Without this, every timed wait of a JVM ends at once.
                 "FAKETIME_FORCE_MONOTONIC_FIX=0",
                 "FAKETIME_CACHE_DURATION=1",
