@@ -290,6 +290,7 @@ record PackageRules(String root) {
                     "gateway.app.warmup",
                     List.of(
                             "gateway.app.process",
+                            "gateway.control.api.server",
                             "gateway.control.publish",
                             "gateway.core",
                             "gateway.data",

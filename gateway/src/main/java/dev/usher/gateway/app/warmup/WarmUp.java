@@ -1,10 +1,12 @@
 package dev.usher.gateway.app.warmup;
 
 import dev.usher.foundation.time.Ticker;
+import dev.usher.gateway.app.process.EventLoopFactory;
 import dev.usher.gateway.app.process.IdlePriority;
 import dev.usher.gateway.app.process.LoggingSetup;
 import dev.usher.gateway.app.process.ProcessThread;
 import dev.usher.gateway.app.process.TemporaryFolder;
+import dev.usher.gateway.control.api.server.AdminWarmUp;
 import dev.usher.gateway.core.config.GatewayConfiguration;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -59,6 +61,7 @@ public final class WarmUp {
                 rounds -> goOn() && rounds < ROUNDS_OF_A_PASS,
                 /* deliveryTime= */ Duration.ZERO);
         this.task = new FutureTask<>(() -> {
+            answerOneProbe();
             runPasses();
             return null;
         });
@@ -74,6 +77,15 @@ public final class WarmUp {
             GatewayConfiguration configuration, BooleanSupplier otherServes, Ticker ticker, Runnable onSignal)
             throws IOException {
         new WarmUp(configuration, otherServes, ticker).run(onSignal);
+    }
+
+    private static void answerOneProbe() throws IOException {
+        var vertx = EventLoopFactory.forDataPlane(1, false);
+        try {
+            AdminWarmUp.run(vertx);
+        } finally {
+            vertx.close().await();
+        }
     }
 
     private void runPasses() throws Exception {

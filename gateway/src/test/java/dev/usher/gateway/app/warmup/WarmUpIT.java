@@ -82,6 +82,23 @@ class WarmUpIT {
 
     @Test
     @Tag("soak")
+    void withoutAStartUpCacheTheFirstReadinessProbeFindsItsClassesLoaded() throws IOException {
+        var log = folder.resolve("classes.log");
+
+        try (var gateway = start(folder, "0s", ", warm_up_limit: 1s", "-XX:AOTMode=off -Xlog:class+load:file=" + log)) {
+            awaitStartLine(gateway);
+            int loadedAtStart = Files.readAllLines(log).size();
+
+            assertThat(gateway.adminApi().ready()).isTrue();
+
+            assertThat(Files.readAllLines(log).stream().skip(loadedAtStart))
+                    .filteredOn(line -> line.contains(" io.vertx.") || line.contains(" io.netty."))
+                    .hasSizeLessThan(50);
+        }
+    }
+
+    @Test
+    @Tag("soak")
     void withoutAnotherGatewayNothingIsWarmed() {
         peer.answerWith("");
 
@@ -170,8 +187,11 @@ class WarmUpIT {
 
     @Test
     @Tag("soak")
-    void aGatewayStartsAlthoughItsWarmUpFails() {
-        try (var gateway = start(folder.resolve("missing"), "").awaitReady()) {
+    void aGatewayStartsAlthoughItsWarmUpFails() throws IOException {
+        // Netty would create a temporary folder that is only missing.
+        var impossible = Files.createFile(folder.resolve("file")).resolve("tmp");
+
+        try (var gateway = start(impossible, "").awaitReady()) {
             awaitStartLine(gateway);
             assertThat(gateway.process().output()).contains("warm-up not finished", "expected: a writable folder");
         }
@@ -191,12 +211,16 @@ class WarmUpIT {
     }
 
     private GatewayProcess start(Path temporary, String readyDelay, String gatewayKeys) {
+        return start(temporary, readyDelay, gatewayKeys, "");
+    }
+
+    private GatewayProcess start(Path temporary, String readyDelay, String gatewayKeys, String javaFlags) {
         var ports = new LocalPorts();
         var yaml = """
         listeners: [{name: agents, address: "127.0.0.1:0", target: {cluster: logs, service: http}}]
         clusters: [{name: logs, type: pool, directors: [{name: one, address: 127.0.0.1, services: {http: %d}}]}]
         """.formatted(ports.findFree());
-        var flags = "-Djava.io.tmpdir=" + temporary + " -Dio.netty.native.workdir=" + folder;
+        var flags = "-Djava.io.tmpdir=" + temporary + " -Dio.netty.native.workdir=" + folder + " " + javaFlags;
         return GatewayProcess.startNamed(
                 "it",
                 folder,

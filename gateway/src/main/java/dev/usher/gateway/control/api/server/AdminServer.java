@@ -137,12 +137,12 @@ public final class AdminServer extends VerticleBase {
         var connections = new AdminConnectionLimiter();
         return vertx.executeBlocking(() -> routes.apply(connections))
                 .map(Objects::requireNonNull)
-                .compose(router -> listen(address, key, connections, router))
+                .compose(router -> listen(vertx, address, key, connections, router))
                 .map(servers::add);
     }
 
-    private Future<HttpServer> listen(
-            AdminServerBinding binding, String key, AdminConnectionLimiter connections, Router router) {
+    static Future<HttpServer> listen(
+            Vertx vertx, AdminServerBinding binding, String key, AdminConnectionLimiter connections, Router router) {
         var options = options(binding).setSslEngineOptions(new HandshakeReportingTlsOptions(connections::add));
         return vertx.createHttpServer(options)
                 .connectionHandler(connection -> {
