@@ -53,6 +53,13 @@ public final class FairShare {
     /// limit stays near the capacity for long, and still follows a capacity that has grown.
     private static final double RAMP_STEPS = 40;
 
+    /// The nanoseconds after a limit's start in which the estimate rests on few answers, and can be far too low.
+    private static final long EARLY_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /// The number of [#RAMP_STEPS] that are skipped after a cut within [#EARLY_NANOS], so that the limit soon
+    /// finds the capacity again.
+    private static final int EARLY_SKIPPED_STEPS = 30;
+
     /// The least part by which a cut lowers the limit, for each recent cut before it, so that the limit follows
     /// a falling capacity. It applies if the Directors refuse some requests while they take others, and a cut
     /// at most halves the limit.
@@ -133,6 +140,9 @@ public final class FairShare {
     private int calmSteps;
 
     private double cuts;
+
+    /// Whether the last cut of the limit came within [#EARLY_NANOS] of its start.
+    private boolean wasCutEarly;
 
     /// The bytes that the Directors have taken since the limit started. `provenRate` is the highest mean of
     /// these bytes so far, in bytes a second.
@@ -261,6 +271,7 @@ public final class FairShare {
             heldNanos = nowNanos;
             calmSteps = 0;
             cuts = 0;
+            wasCutEarly = false;
             limitedSinceNanos = nowNanos;
             takenBytes = 0;
             provenRate = 0;
@@ -270,14 +281,16 @@ public final class FairShare {
     private void adjustLimit(CapacityEstimate.Result step, boolean pushback, long nowNanos) {
         if (!pushback) {
             calmSteps++;
+            double ramp = Math.min(1, (calmSteps + (wasCutEarly ? EARLY_SKIPPED_STEPS : 0)) / RAMP_STEPS);
             // The rise is a part of the proven rate if that is higher, so that a gateway regains the
             // capacity that it has lost to another one or in an outage.
-            limit += Math.max(limit, provenRate) * RISE_MAX * Math.pow(Math.min(1, calmSteps / RAMP_STEPS), 2);
+            limit += Math.max(limit, provenRate) * RISE_MAX * ramp * ramp;
             uncutLimit = limit;
             cuts = Math.max(0, cuts - 0.5);
         } else if (refusedHeldTenant) {
             double part = step.refusedWhileTaking() ? Math.max(0.5, 1 - CUT * cuts++) : 1;
             limit = Math.clamp(step.bytesPerSecond(), limit / 2, limit * part);
+            wasCutEarly = nowNanos - limitedSinceNanos < EARLY_NANOS;
             calmSteps = 0;
         }
         double seconds = (nowNanos - limitedSinceNanos) / 1e9;

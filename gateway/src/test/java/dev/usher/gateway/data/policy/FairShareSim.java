@@ -68,6 +68,21 @@ class FairShareSim {
         });
     }
 
+    /// The first estimate rests on few requests, so it needs many seeds to show a limit that is cut too far.
+    @Test
+    void theCapacityIsUsedInTheFirstMinuteOfAFlood() {
+        SeededRuns.forAll(100, random -> {
+            var flood = new SimulatedFlood(random, Limit.ONE_SECOND, 1);
+            flood.add(CAPACITY / 5.0);
+            flood.add(4 * CAPACITY);
+            flood.run(2);
+
+            flood.run(50);
+
+            assertThat(flood.usedPercent()).isGreaterThanOrEqualTo(90);
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({"WHOLE_SECONDS, 1", "WHOLE_SECONDS_TOGETHER, 1", "WHOLE_SECONDS_TOGETHER, 2"})
     void repeatingAgentsAreServedOnceTheCapacityIsKnown(Limit limit, int gateways) {

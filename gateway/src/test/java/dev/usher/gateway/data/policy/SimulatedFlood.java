@@ -24,6 +24,8 @@ final class SimulatedFlood {
     enum Limit {
         /// A Director refuses what exceeds its rate, with four seconds' worth ahead.
         STEADY,
+        /// The same with one second's worth ahead.
+        ONE_SECOND,
         /// The same with half a second's worth ahead.
         TIGHT,
         /// A Director looks at its queue once a second, and refuses everything while the queue is too long.
@@ -95,6 +97,7 @@ final class SimulatedFlood {
             drain();
             boolean hasRoom = switch (limit) {
                 case STEADY -> queuedBytes < 4 * BYTES_PER_DIRECTOR;
+                case ONE_SECOND -> queuedBytes < BYTES_PER_DIRECTOR;
                 case TIGHT -> queuedBytes < BYTES_PER_DIRECTOR / 2;
                 case WHOLE_SECONDS, WHOLE_SECONDS_TOGETHER -> !refusing;
             };

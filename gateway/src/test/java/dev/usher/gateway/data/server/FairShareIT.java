@@ -1,8 +1,10 @@
 package dev.usher.gateway.data.server;
 
+import static dev.usher.gateway.testkit.ConnectionFaults.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.gateway.core.verdict.Finding;
+import dev.usher.gateway.data.director.DirectorRuntimeState;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
 import dev.usher.gateway.testkit.ReceivedResponse;
@@ -105,13 +107,23 @@ class FairShareIT {
         try (var directors = new LimitedDirectors(time, first, second);
                 var gateway = options(directors, true).eventLoops(loops).start();
                 var agents = new Agents(gateway, loops, grpc)) {
-            agents.send(2, 400, 20);
+            agents.send(1, 400, 20);
+            // The Director that is full first can be ejected. A real timer returns it within half a second, and the
+            // test's clock would run many seconds ahead of that timer.
+            await(
+                    "no Director is ejected",
+                    () -> gateway.ejected().stream().allMatch(DirectorRuntimeState::isUpWithoutEjection));
+            agents.send(1, 400, 20);
 
-            var counts = agents.send(50, 400, 20);
+            var early = agents.send(50, 400, 20);
+            var late = agents.send(130, 400, 20);
 
-            assertThat(counts.of("quiet", HELD)).isZero();
-            assertThat(counts.of("quiet", REFUSED)).isLessThan(50 * 20 * 2 / 100);
-            assertThat(counts.of("quiet", TAKEN) + counts.of("shop", TAKEN)).isGreaterThanOrEqualTo(50 * 90);
+            assertThat(early.of("quiet", TAKEN) + early.of("shop", TAKEN)).isGreaterThanOrEqualTo(50 * 90);
+            assertThat(late.of("quiet", TAKEN) + late.of("shop", TAKEN)).isGreaterThanOrEqualTo(130 * 90);
+            assertThat(early.of("quiet", HELD) + late.of("quiet", HELD)).isZero();
+            // Chance decides whose request a Director refuses. Only a flood of three minutes has enough quiet
+            // requests to tell their usual 1.4 % from 2 %.
+            assertThat(early.of("quiet", REFUSED) + late.of("quiet", REFUSED)).isLessThan(180 * 20 * 2 / 100);
         }
     }
 
