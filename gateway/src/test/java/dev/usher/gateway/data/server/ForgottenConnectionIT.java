@@ -182,24 +182,18 @@ class ForgottenConnectionIT {
         inNamespace(() -> {
             try (var director = new SocketDirector("a");
                     var gateway = start("http, timeouts: {response: " + response + "}", director.port(), "1s");
-                    var agent = RawClient.connect(gateway.port())) {
-                agent.socket().setSoTimeout((int) PATIENCE.toMillis());
-                agent.send(WebSocketFrames.request("/", ""));
-                try (var accepted = director.accept()) {
-                    acceptWebSocket(accepted);
-                    agent.reply(true);
+                    var agent = RawClient.connect(gateway.port());
+                    var accepted = openWebSocket(agent, director)) {
+                forget(director.port());
+                var closeFrame = WebSocketFrames.close(1012, "director_reset");
+                assertThat(agent.send(beforeCloseFrame).read(closeFrame.length()))
+                        .isEqualTo(closeFrame);
+                agent.send(afterCloseFrame);
+                pause(Duration.ofSeconds(laterSeconds));
+                firewall.passAll();
 
-                    forget(director.port());
-                    var closeFrame = WebSocketFrames.close(1012, "director_reset");
-                    assertThat(agent.send(beforeCloseFrame).read(closeFrame.length()))
-                            .isEqualTo(closeFrame);
-                    agent.send(afterCloseFrame);
-                    pause(Duration.ofSeconds(laterSeconds));
-                    firewall.passAll();
-
-                    accepted.setSoTimeout(patienceSeconds * 1000);
-                    expect(accepted, beforeCloseFrame + afterCloseFrame);
-                }
+                accepted.setSoTimeout(patienceSeconds * 1000);
+                expect(accepted, beforeCloseFrame + afterCloseFrame);
             }
         });
     }
@@ -212,29 +206,27 @@ class ForgottenConnectionIT {
         inNamespace(() -> {
             try (var director = new SocketDirector("a");
                     var gateway = start("http", director.port(), "1s");
-                    var agent = RawClient.connect(gateway.port())) {
-                agent.socket().setSoTimeout((int) PATIENCE.toMillis());
-                agent.send(WebSocketFrames.request("/", ""));
-                try (var accepted = director.accept()) {
-                    acceptWebSocket(accepted);
-                    agent.reply(true);
+                    var agent = RawClient.connect(gateway.port());
+                    var accepted = openWebSocket(agent, director)) {
+                forget(director.port());
+                var sending = new FutureTask<>(() -> agent.send(frames));
+                Thread.ofVirtual().start(sending);
+                agent.read(4);
+                pause(Duration.ofSeconds(3));
+                assertThat(sending).as("the Agent is held back").isNotDone();
+                firewall.passAll();
 
-                    forget(director.port());
-                    var sending = new FutureTask<>(() -> agent.send(frames));
-                    Thread.ofVirtual().start(sending);
-                    agent.read(4);
-                    pause(Duration.ofSeconds(3));
-                    assertThat(sending).as("the Agent is held back").isNotDone();
-                    firewall.passAll();
-
-                    accepted.setSoTimeout((int) PATIENCE.toMillis());
-                    assertThat(Sockets.read(accepted, frames.length()).length()).isEqualTo(frames.length());
-                }
+                accepted.setSoTimeout((int) PATIENCE.toMillis());
+                assertThat(Sockets.read(accepted, frames.length()).length()).isEqualTo(frames.length());
             }
         });
     }
 
-    private static void acceptWebSocket(Socket accepted) throws IOException {
+    /// Opens a WebSocket from `agent` to `director`, and returns the Director's end of it.
+    private static Socket openWebSocket(RawClient agent, SocketDirector director) throws IOException {
+        agent.socket().setSoTimeout((int) PATIENCE.toMillis());
+        agent.send(WebSocketFrames.request("/", ""));
+        var accepted = director.accept();
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             var next = Sockets.read(accepted, 1);
@@ -242,6 +234,8 @@ class ForgottenConnectionIT {
             head.append(next);
         }
         write(accepted, WebSocketFrames.ACCEPT + "\r\n");
+        agent.reply(true);
+        return accepted;
     }
 
     @Test
