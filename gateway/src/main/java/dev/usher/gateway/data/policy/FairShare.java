@@ -35,8 +35,9 @@ public final class FairShare {
 
     private static final double START_PART = 0.125;
 
-    /// The part of their allowance that held-back tenants get in the step after the limit has started or was
-    /// cut, so that the Directors' queues shrink.
+    /// The part of their allowance that held-back tenants get while the Directors' queues are to shrink. It applies
+    /// for the rest of a step in which the Directors have refused such a tenant, and in the step after the limit has
+    /// started or was cut.
     private static final double DRAINING_PART = 0.6;
 
     /// The greatest number of recent cuts of the limit at which held-back tenants still get only
@@ -201,7 +202,8 @@ public final class FairShare {
         if (!share.wasHeld(nowNanos)) {
             return Math.max(allowance, uncutLimit / tenants.size());
         }
-        return calmSteps == 0 && cuts <= DRAINING_CUTS_MAX ? DRAINING_PART * allowance : allowance;
+        boolean drains = (refusedHeldTenant || calmSteps == 0) && cuts <= DRAINING_CUTS_MAX;
+        return drains ? DRAINING_PART * allowance : allowance;
     }
 
     /// Records the end of a request that was not held back.

@@ -70,15 +70,16 @@ class FairShareSim {
 
     /// The first estimate rests on few requests, so it needs many seeds to show a limit that is cut too far.
     @Test
-    void theCapacityIsUsedInTheFirstMinuteOfAFlood() {
+    void quietTenantsAreServedAndTheCapacityIsUsedInTheFirstMinute() {
         SeededRuns.forAll(100, random -> {
             var flood = new SimulatedFlood(random, Limit.ONE_SECOND, 1);
-            flood.add(CAPACITY / 5.0);
+            var quiet = flood.add(CAPACITY / 5.0);
             flood.add(4 * CAPACITY);
             flood.run(2);
 
             flood.run(50);
 
+            assertThat(refusedPercent(List.of(quiet))).isLessThan(2);
             assertThat(flood.usedPercent()).isGreaterThanOrEqualTo(90);
         });
     }
