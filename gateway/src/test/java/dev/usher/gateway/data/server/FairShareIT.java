@@ -225,7 +225,8 @@ class FairShareIT {
         Agents(TestGateway gateway, int count, boolean byGrpc) throws IOException {
             for (int i = 0; i < count; i++) {
                 if (byGrpc) {
-                    grpc.add(RawHttp2Connection.connect(gateway.port()));
+                    // The responses of a long flood exceed the window with which a connection starts.
+                    grpc.add(RawHttp2Connection.connect(gateway.port()).windowUpdate(0, 1 << 20));
                 } else {
                     http.add(RawClient.connect(gateway.port()));
                 }
