@@ -35,9 +35,9 @@ public final class FairShare {
 
     private static final double START_PART = 0.125;
 
-    /// The part of their allowance that held-back tenants get while the Directors' queues are to shrink. It applies
-    /// for the rest of a step in which the Directors have refused such a tenant, and in the step after the limit has
-    /// started or was cut.
+    /// The part of their allowance that held-back tenants get while the Directors' queues are to shrink. It
+    /// applies for the rest of a step in which the Directors have refused such a tenant, and in the step after
+    /// the limit has started or was cut.
     private static final double DRAINING_PART = 0.6;
 
     /// The greatest number of recent cuts of the limit at which held-back tenants still get only
