@@ -183,6 +183,19 @@ class FieldChecksTest {
     }
 
     @Test
+    void aShortDelayExplainsSpoolingOnlyIfItWasLongEnoughForSyslogToEnterTheSpool() {
+        sendLate(Way.TCP_TCP, 110, 500);
+        mark(115, FieldCluster.WEST, "spooling", null);
+        assertThat(violations()).doesNotContain("spooling");
+
+        mark(115, FieldCluster.WEST, "holding", null);
+        sendLate(Way.TCP_TCP, 310, 250);
+        sendLate(Way.HTTP, 310, 500);
+        mark(315, FieldCluster.WEST, "spooling", null);
+        assertThat(violations()).contains("the condition holding of west", "the condition spooling of west");
+    }
+
+    @Test
     void aSenderWithoutARightExplainsOnlyItsOwnRefusal() {
         send(Way.HTTP, Right.WRONG_ADDRESS, 110, 403);
         mark(115, FieldCluster.WEST, "refusing", "acl_denied");
@@ -252,6 +265,15 @@ class FieldChecksTest {
         message.attempts().add(new Attempt(0, second * 1000L, second * 1000L, status, ""));
         Stream.of(hosts).forEach(host -> message.arrivals().add(new Arrival(host, second * 1000L, true, false)));
         history.messages().put(message.id(), message);
+    }
+
+    private void sendLate(Way way, int second, long delayMillis) {
+        var sender = new FieldSender(way, FieldSender.Rhythm.STEADY, Right.ALLOWED, "near", "10.77.0.100");
+        send(sender, second, Attempt.OK);
+        history.messages().values().stream()
+                .filter(message -> message.sender().equals(sender) && message.number() == second)
+                .forEach(message ->
+                        message.arrivals().add(new Arrival("host1", second * 1000L + delayMillis, true, false)));
     }
 
     private void happen(Kind kind, String target, String detail, long fromSecond, long toSecond) {

@@ -26,6 +26,9 @@ final class FieldConditionChecks {
     /// A gateway counts a message as held up after a second, of which the Directors' logs can hide a part.
     private static final long HELD = 800;
 
+    /// The milliseconds after which a gateway writes waiting syslog to the spool, and then reports spooling.
+    private static final long SPOOLED = 300;
+
     /// So long a delay always shows, if it hits at least half of at least [#MESSAGES_MIN] messages.
     private static final long LONG_DELAY = 10_000;
 
@@ -37,16 +40,25 @@ final class FieldConditionChecks {
     private final List<FieldMessage> sent;
     private final List<FieldMessage> troubled;
 
+    /// The messages that were troubled, or that may have waited long enough to enter the spool.
+    private final List<FieldMessage> troubledOrSpooled;
+
     FieldConditionChecks(FieldHistory history, FieldCluster cluster, FieldVerdict verdict) {
         this.cluster = cluster;
         this.history = history.of(cluster);
         this.verdict = verdict;
         this.sent = this.history.sent();
-        this.troubled = sent.stream()
-                .filter(message -> hasFailed(message, HELD)
-                        || message.copies().size() > 1
-                        || message.arrivals().stream().anyMatch(Arrival::refused))
+        this.troubled =
+                sent.stream().filter(message -> hasTrouble(message, HELD)).toList();
+        this.troubledOrSpooled = sent.stream()
+                .filter(message -> hasTrouble(message, message.way().isSyslog() ? SPOOLED : HELD))
                 .toList();
+    }
+
+    private static boolean hasTrouble(FieldMessage message, long delay) {
+        return hasFailed(message, delay)
+                || message.copies().size() > 1
+                || message.arrivals().stream().anyMatch(Arrival::refused);
     }
 
     private static boolean hasFailed(FieldMessage message, long delay) {
@@ -79,7 +91,8 @@ final class FieldConditionChecks {
     private boolean hasGrounds(Mark mark, Sample sample) {
         boolean ofRights = mark.state().equals("refusing")
                 && (mark.code() == null || mark.code().matches("acl_denied|token_.*"));
-        return troubled.stream()
+        var grounds = mark.state().equals("spooling") ? troubledOrSpooled : troubled;
+        return grounds.stream()
                 .filter(message -> message.sender().hasRight() || ofRights)
                 .anyMatch(message -> startOf(message) <= sample.at() + NOTICE
                         && sample.at() <= message.lastSeenAt() + MEMORY + NOTICE);
