@@ -2,6 +2,7 @@ package dev.usher.gateway.app.lockout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.foundation.time.Eventually;
 import dev.usher.gateway.testkit.AdminApi;
 import dev.usher.gateway.testkit.GatewayProcess;
 import dev.usher.gateway.testkit.LocalPorts;
@@ -11,8 +12,11 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +37,8 @@ class LockoutAtTwoGatewaysIT {
     void theOtherGatewayNamesItsSendersOrIsNamedAsSilent() throws Exception {
         try (var server = TestPostgresql.start();
                 var director = StubDirector.answering("d-1")) {
-            var url = TestPostgresql.url(server.createDatabase());
+            var database = server.createDatabase();
+            var url = TestPostgresql.url(database);
             try (var busy = start("busy", port, url);
                     var idle = start("idle", ports.findFree(), url)) {
                 var api = idle.adminApi();
@@ -58,13 +63,36 @@ class LockoutAtTwoGatewaysIT {
                 assertThat(api.delete(MAIN + "?dry_run=true", "*").json().encode())
                         .contains("\"count\":2", "unknown_cluster");
 
-                busy.process().signal("STOP");
                 try {
+                    freezeOutsideAWrite(busy, server.dataSource(database));
                     assertThat(diff.get()).contains("It is unknown", "Gateway busy did not answer");
                 } finally {
                     busy.process().signal("CONT");
                 }
             }
+        }
+    }
+
+    /// Freezes `gateway` at a moment at which it does not hold the store's lock for writing. A frozen writer
+    /// blocks all others until PostgreSQL disconnects it, and a preview then reports a busy store instead.
+    private static void freezeOutsideAWrite(GatewayProcess gateway, DataSource store) {
+        Eventually.holds("the gateway is frozen outside a write", Duration.ofSeconds(30), () -> {
+            gateway.process().signal("CONT");
+            boolean hasEndedItsWrites = writersFinish(store);
+            gateway.process().signal("STOP");
+            return hasEndedItsWrites && writersFinish(store);
+        });
+    }
+
+    /// Whether the transactions that hold the store's lock for writing, or wait for it, end within a second.
+    private static boolean writersFinish(DataSource store) {
+        try (var connection = store.getConnection();
+                var statement = connection.createStatement()) {
+            statement.execute("begin; set local lock_timeout = '1s'; lock table counter in exclusive mode; rollback");
+            return true;
+        } catch (SQLException problem) {
+            assertThat(problem.getSQLState()).as("the state of a lock timeout").isEqualTo("55P03");
+            return false;
         }
     }
 
