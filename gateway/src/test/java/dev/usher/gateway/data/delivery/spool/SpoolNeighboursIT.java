@@ -90,8 +90,14 @@ class SpoolNeighboursIT {
                 time.skip(Duration.ofMillis(200));
                 return bytesOutsideMainQueues() > 0;
             });
-            fillWithDatagrams(gateway, refused);
-            await("its messages have moved there", () -> bytesOutsideMainQueues() > 9 << 20);
+            // Messages are on disk twice while they move, so a spool that looked full can have room again.
+            do {
+                fillWithDatagrams(gateway, refused);
+                await(
+                        "its messages have moved there",
+                        () -> status(gateway).bytes() - bytesOutsideMainQueues() < 100 << 10);
+            } while (!isFull(gateway));
+            assertThat(bytesOutsideMainQueues()).isGreaterThan(9 << 20);
             gateway.setHealth("b", DirectorHealth.DOWN);
 
             sendWithoutLoss(gateway, MESSAGES);
