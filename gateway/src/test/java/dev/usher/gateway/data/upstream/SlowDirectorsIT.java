@@ -18,8 +18,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Real health checks with their defaults, of Directors that are slow or pause.
+@Isolated("asserts times, and a gateway ignores the late checks of a process that other tests hold up")
 class SlowDirectorsIT {
 
     private static final Duration LONG = Duration.ofSeconds(30);
