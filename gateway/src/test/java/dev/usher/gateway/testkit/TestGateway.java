@@ -306,6 +306,18 @@ public final class TestGateway implements AutoCloseable {
         onDirectorChanged();
     }
 
+    /// Waits until the gateway reports that the streams are spread unevenly, and then requests a round of rebalancing.
+    /// A round is planned from the latest count of the streams, so an earlier request could find nothing to move.
+    public void rebalanceWhenUneven() {
+        ConnectionFaults.await(
+                "the streams are counted as uneven",
+                () -> metrics()
+                        .lines()
+                        .filter(line -> line.startsWith("usher_stream_imbalance_ratio{"))
+                        .anyMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) > 1));
+        dataPlane.rebalancer().request(SampleClusters.EU_WEST);
+    }
+
     private void onDirectorChanged() {
         dataPlane.rebalancer().onDirectorChanged();
     }

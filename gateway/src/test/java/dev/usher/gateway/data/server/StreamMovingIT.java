@@ -11,7 +11,6 @@ import dev.usher.gateway.data.loop.EventLoopState;
 import dev.usher.gateway.data.relay.http.exchange.RelayedExchange;
 import dev.usher.gateway.testkit.RawClient;
 import dev.usher.gateway.testkit.RawHttp2Connection;
-import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.StubDirector;
 import dev.usher.gateway.testkit.TestGateway;
 import dev.usher.gateway.testkit.TestGatewayOptions;
@@ -96,7 +95,7 @@ class StreamMovingIT {
                     var second = open(RawClient.connectFrom("127.0.0.2", gateway.port()), "GET", "/events")) {
                 gateway.setHealth(two, DirectorHealth.UP);
 
-                gateway.dataPlane().rebalancer().request(SampleClusters.EU_WEST);
+                gateway.rebalanceWhenUneven();
 
                 // Either may move: that depends on the event loops that they have got.
                 boolean secondMoves = gateway.logEntry(0).source().toString().equals("127.0.0.2");

@@ -163,7 +163,7 @@ class BalancingIT {
                 .listener("protocol: tcp, framing: lf")
                 .balancing("policy: consistent_hash");
         var devices = new ArrayList<RawClient>();
-        try (var gateway = options.rebalance(new RebalanceSettings(true, 100, Duration.ZERO, Duration.ZERO))
+        try (var gateway = options.rebalance(new RebalanceSettings(false, 100, Duration.ZERO, Duration.ZERO))
                 .start()) {
             var explainer = gateway.dataPlane().explainer();
             gateway.setHealth(b, DirectorHealth.DOWN);
@@ -174,7 +174,7 @@ class BalancingIT {
             ConnectionFaults.await("all are at a", () -> liveAt(explainer, "a").size() == 40);
 
             gateway.setHealth(b, DirectorHealth.UP);
-            gateway.dataPlane().rebalancer().request(SampleClusters.EU_WEST);
+            gateway.rebalanceWhenUneven();
 
             Eventually.holds(
                     "many have moved",

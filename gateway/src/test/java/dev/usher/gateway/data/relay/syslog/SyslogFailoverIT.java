@@ -14,7 +14,6 @@ import dev.usher.gateway.core.snapshot.Director;
 import dev.usher.gateway.data.count.Count;
 import dev.usher.gateway.data.director.DirectorHealth;
 import dev.usher.gateway.testkit.ConnectionFaults;
-import dev.usher.gateway.testkit.SampleClusters;
 import dev.usher.gateway.testkit.ScaledTicker;
 import dev.usher.gateway.testkit.SocketDirector;
 import dev.usher.gateway.testkit.TestGateway;
@@ -318,7 +317,7 @@ class SyslogFailoverIT {
                     connections.stream().map(SyslogFailoverIT::readAndClose).toList();
 
             gateway.setHealth("director-2", DirectorHealth.UP);
-            gateway.dataPlane().rebalancer().request(SampleClusters.EU_WEST);
+            gateway.rebalanceWhenUneven();
 
             var moved = CompletableFuture.anyOf(readers.get(0), readers.get(1))
                             .join()
