@@ -25,11 +25,11 @@ enum BadDay {
     STOP_FAILING_CHECK("One Director fails its check, finishes its requests, and ends after %d s", 8),
     KILLED("One Director is killed", 3),
     SHORT_IDLE("All Directors close idle connections after 2 s, for %d s", 30),
-    /// A firewall drops the packets of the open connections to one Director. This fault runs late, because the
-    /// packets are dropped for the rest of the run.
-    FORGOTTEN("A firewall forgets the connections to one Director, and senders go on for %d s", 35),
-    /// All Directors move to new addresses. This fault runs last, because they do not move back.
-    ADDRESS_CHANGED("All addresses change, and the old ones end after %d s", 2);
+    /// All Directors move to new addresses, where they stay for the rest of the run.
+    ADDRESS_CHANGED("All addresses change, and the old ones end after %d s", 2),
+    /// A firewall drops the packets of the open connections to one Director, for the rest of the run. This fault
+    /// runs last, because a proxy that keeps those connections in its pool would not be ready for another fault.
+    FORGOTTEN("A firewall forgets the connections to one Director, and senders go on for %d s", 35);
 
     final String title;
     final Duration duration;
