@@ -19,8 +19,8 @@ public final class TenantLoad {
     /// The protobuf tags of the nested fields that lead from an export of logs to the text of its only record.
     private static final int[] TAGS_TO_TEXT = {0x0a, 0x12, 0x12, 0x2a, 0x0a};
 
-    /// The most requests that may wait for a free connection. A further request is neither sent nor counted,
-    /// which happens only on a slow machine.
+    /// The most requests that may wait for a free connection. A further request is counted as unsent, which
+    /// happens only on a slow machine.
     private static final int WAITING_MAX = 500;
 
     private static final int CONNECTIONS_MAX = 128;
@@ -39,7 +39,8 @@ public final class TenantLoad {
     ///
     /// @param answered the number of requests that have ended, with a response or with a failure
     /// @param refused how many of the answered requests were not accepted
-    public record Counts(long answered, long refused) {}
+    /// @param unsent the number of requests that got no connection, which are not among the answered ones
+    public record Counts(long answered, long refused, long unsent) {}
 
     private enum Answer {
         TAKEN,
@@ -57,7 +58,7 @@ public final class TenantLoad {
     private double perSecond;
     private long dueNanos;
     private long heldNanos = Ticker.system().nanos();
-    private Counts counts = new Counts(0, 0);
+    private Counts counts = new Counts(0, 0, 0);
 
     /// Creates a load with the rate 0. While its rate is 0, the load neither sends nor repeats requests.
     public TenantLoad(Vertx vertx, String name, String token, List<Integer> ports, Habits habits) {
@@ -120,7 +121,12 @@ public final class TenantLoad {
                         .send(export(bytes))
                         .compose(this::read)
                         .otherwise(Answer.REFUSED))
-                .onSuccess(answer -> onAnswer(answer, bytes, repeatsLeft));
+                .onSuccess(answer -> onAnswer(answer, bytes, repeatsLeft))
+                .onFailure(_ -> onUnsent());
+    }
+
+    private synchronized void onUnsent() {
+        counts = new Counts(counts.answered, counts.refused, counts.unsent + 1);
     }
 
     /// Returns an export of `bytes` bytes with one log record that names the tenant. Each protobuf length is
@@ -155,7 +161,7 @@ public final class TenantLoad {
 
     private synchronized void onAnswer(Answer answer, int bytes, int repeatsLeft) {
         boolean taken = answer == Answer.TAKEN;
-        counts = new Counts(counts.answered + 1, counts.refused + (taken ? 0 : 1));
+        counts = new Counts(counts.answered + 1, counts.refused + (taken ? 0 : 1), counts.unsent);
         heldNanos = answer == Answer.HELD_BACK ? Ticker.system().nanos() : heldNanos;
         if (!taken && repeatsLeft > 0) {
             vertx.setTimer(1000L * random.nextInt(1, 4), _ -> send(bytes, repeatsLeft - 1));

@@ -80,6 +80,14 @@ final class FloodedProxy {
                 flooders().stream().mapToLong(each -> each.counts().answered()).sum());
     }
 
+    /// Returns the share of all tenants' requests that could not be sent, in per cent.
+    double unsentPercent() {
+        var counts = tenants.stream().map(TenantLoad::counts).toList();
+        long unsent = counts.stream().mapToLong(Counts::unsent).sum();
+        long answered = counts.stream().mapToLong(Counts::answered).sum();
+        return 100.0 * unsent / (unsent + answered);
+    }
+
     double secondsHeldAfter(long nanos) {
         return tenants.stream()
                 .mapToDouble(each -> (each.lastHeldNanos() - nanos) / 1e9)

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Gatherers;
 
 /// Runs the scenario `floods`: what quiet tenants notice while others send four times the Directors' capacity. Usher
 /// with and without fair shares and HAProxy run at the same time, each with Directors and tenants of its own.
@@ -31,9 +30,9 @@ public final class Floods {
     /// last answers, and for the Collectors to empty their queues.
     private static final Duration SETTLING_MAX = Duration.ofSeconds(90);
 
-    /// The number of floods with stub Directors that run at the same time, which is too few to fill two cores.
-    /// Floods with Collectors run one at a time, because their large bodies cost more.
-    private static final int STUB_FLOODS_AT_ONCE = 3;
+    /// The largest share of the requests that may stay unsent. A machine that is too slow sends a weaker flood,
+    /// whose figures would not describe the flood that the report names.
+    private static final int UNSENT_PERCENT_MAX = 5;
 
     private final FloodOptions options;
     private final JsonArray rows = new JsonArray();
@@ -46,14 +45,15 @@ public final class Floods {
             "Capacity used after " + BEGINNING.toSeconds() + " s, %",
             "Last held back after the end, s",
             "Tenants' metrics");
-    private final List<String> differences = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
     private Floods(FloodOptions options) {
         this.options = options;
     }
 
     /// Runs the scenario with the arguments of [FloodOptions], which `benchmarks/bin/floods` passes. Exits with
-    /// 1 if the tenants' metrics differ from the expected counts, and with 2 for a wrong argument.
+    /// 1 and writes no report if too many requests stayed unsent, or if the tenants' metrics differ from
+    /// the expected counts. Exits with 2 for a wrong argument.
     public static void main(String[] args) throws IOException, InterruptedException {
         FloodOptions options;
         try {
@@ -65,23 +65,17 @@ public final class Floods {
         }
         var floods = new Floods(options);
         floods.run();
-        floods.differences.forEach(System.err::println);
-        System.exit(floods.differences.isEmpty() ? 0 : 1);
+        floods.problems.forEach(System.err::println);
+        System.exit(floods.problems.isEmpty() ? 0 : 1);
     }
 
     private void run() throws IOException, InterruptedException {
         var machine = Machine.detect(options.home(), DirectorProcess.machineCores(), "haproxy");
         var collector = options.collector();
-        for (var floods : options.floods().stream()
-                .gather(Gatherers.windowFixed(collector == null ? STUB_FLOODS_AT_ONCE : 1))
-                .toList()) {
+        for (var flood : options.floods()) {
             try (var directory = TemporaryDirectory.create("floods");
                     var proxies = new FloodProxies(options, directory.folder())) {
-                var all = new ArrayList<FloodedProxy>();
-                for (var flood : floods) {
-                    all.addAll(proxies.start(flood));
-                }
-                measure(all);
+                measure(proxies.start(flood));
             }
         }
         var directors = collector == null ? "stub Directors" : "Collectors (" + versionOf(collector) + ")";
@@ -94,7 +88,9 @@ public final class Floods {
                         options.length().toSeconds());
         var name = collector == null ? "floods" : "floods-collectors";
         var report = new Report(name, "Floods", method, table.toString(), machine, JsonObject.of("rows", rows));
-        report.write(options.out());
+        if (problems.isEmpty()) {
+            report.write(options.out());
+        }
         System.out.println(report.markdown());
     }
 
@@ -123,6 +119,7 @@ public final class Floods {
         for (int i = 0; i < all.size(); i++) {
             var proxy = all.get(i);
             var metrics = compareMetrics(proxy, endNanos);
+            checkUnsent(proxy);
             var row = new JsonObject()
                     .put("flood", proxy.flood.name())
                     .put("proxy", proxy.name)
@@ -139,6 +136,14 @@ public final class Floods {
         }
     }
 
+    private void checkUnsent(FloodedProxy proxy) {
+        double percent = proxy.unsentPercent();
+        if (percent > UNSENT_PERCENT_MAX) {
+            problems.add("%s, %s: %s %% of the requests were not sent (expected: at most %d %%, on two idle cores)"
+                    .formatted(proxy.flood.name(), proxy.name, text(percent), UNSENT_PERCENT_MAX));
+        }
+    }
+
     private static List<Reading> readAfter(Duration time, List<FloodedProxy> all) throws InterruptedException {
         Thread.sleep(time);
         return all.stream().map(FloodedProxy::read).toList();
@@ -150,7 +155,7 @@ public final class Floods {
             Thread.sleep(Duration.ofSeconds(1));
             found = proxy.differences();
         }
-        differences.addAll(found);
+        problems.addAll(found);
         if (!proxy.hasMetrics()) {
             return "–";
         }
