@@ -4,7 +4,7 @@
 
   <groupId>dev.usher</groupId>
   <artifactId>usher</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Usher</name>
@@ -39,6 +39,7 @@
     <checker-qual.version>3.55.1</checker-qual.version>
     <postgresql.version>42.7.15</postgresql.version>
     <flyway.version>13.13.0</flyway.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commonmark.version>0.29.0</commonmark.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <!-- Also in ConsoleFileLoader. -->
@@ -177,6 +178,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.seancfoley</groupId>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.usher</groupId>
     <artifactId>usher</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>usher-interop</artifactId>

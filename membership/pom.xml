@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.usher</groupId>
     <artifactId>usher</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>usher-membership</artifactId>
@@ -45,6 +45,10 @@
       <!-- Reads older forms of keys for the gateway, and creates test certificates. A sidecar does not load it. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
     </dependency>
   </dependencies>
 

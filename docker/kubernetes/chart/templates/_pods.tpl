@@ -51,5 +51,5 @@ exec:
 {{- end }}
 
 {{- define "usher.image" -}}
-{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.7.0)" .Values.image | quote }}
+{{ required "image: missing (expected: Usher's image, as in --set image=registry.example.com/usher:0.8.0)" .Values.image | quote }}
 {{- end }}
