@@ -311,6 +311,7 @@ record PackageRules(String root) {
             Map.entry("foundation.pem", List.of()),
             Map.entry("foundation.crypto", List.of()),
             Map.entry("foundation.systemd", List.of()),
+            Map.entry("foundation.text", List.of()),
             Map.entry(
                     "membership.config",
                     List.of("membership.protocol", "membership.mesh", "membership.channel", "foundation.configreader")),
@@ -347,6 +348,7 @@ record PackageRules(String root) {
             "foundation.memory",
             "foundation.pem",
             "foundation.crypto",
+            "foundation.text",
             "foundation.setting");
 
     private static final Map<String, List<String>> LIBRARY_IMPORTERS = Map.ofEntries(
@@ -362,6 +364,7 @@ record PackageRules(String root) {
             Map.entry("org.postgresql", List.of("gateway.control.store.sql")),
             Map.entry("com.fasterxml.jackson", List.of("foundation.configreader", "gateway.data.relay.exportsplit")),
             Map.entry("io.airlift", List.of("gateway.data.relay.exportsplit")),
+            Map.entry("org.apache.commons.io", List.of("foundation.text")),
             Map.entry("org.snakeyaml", List.of("foundation.configreader", "gateway.app.cli")),
             Map.entry("io.micrometer", List.of("gateway.data", "gateway.control", "gateway.app")),
             Map.entry("io.micrometer.prometheusmetrics", List.of("gateway.data.observability")),
