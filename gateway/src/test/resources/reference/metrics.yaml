@@ -76,7 +76,7 @@ metrics:
   usher_flow_templates_replayed_total: The number of templates that were sent to a Director from the cache.
   usher_copies_total: The number of messages, datagrams and requests for a `copy_to`. Each `offered` one is later `copied` or `dropped`. `refused`, `possibly_lost` and `possibly_duplicated` ones are among the copied.
   usher_fallback_active: This gauge is 1 while the traffic for a service goes to its fallback, if only that of one sender, and otherwise 0.
-  usher_service_failing: This gauge is 1 while a service [fails nearly every request](../traffic/routing.md#a-cluster-that-fails-its-requests), and otherwise 0. Only routes with a fallback have it.
+  usher_service_failing: This gauge is 1 while a service [fails nearly every request](../traffic/fallback-and-copy.md#a-cluster-that-fails-its-requests), and otherwise 0. Only routes with a fallback have it.
   usher_fallback_switches_total: The number of times that the traffic for a service was switched to its fallback.
   usher_frames_discarded_bytes_total: The number of bytes of syslog over TCP that were read and are in no message, such as the ends of truncated messages and what follows a malformed length.
   usher_frames_throttled_seconds_total: The time for which syslog connections were not read because their source exceeded its rate. Its `rate()` is the number of such connections.
