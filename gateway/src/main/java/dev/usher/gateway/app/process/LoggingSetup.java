@@ -93,7 +93,7 @@ public final class LoggingSetup {
                 var line = new JsonObject()
                         .put("time", time)
                         .put("level", level)
-                        .put("logger", ReleasedLoggerNames.of(event.getLoggerName()))
+                        .put("logger", event.getLoggerName())
                         .put("message", formatMessage(event));
                 return (event.getThrown() == null ? line : line.put("stack", stack.toString())).encode() + "\n";
             }
