@@ -35,10 +35,9 @@ public final class Predecessor implements ReplacedProcess {
     private final Map<DirectorName, Long> drains;
     private final List<Integer> descriptors;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final boolean canReport;
 
-    /// Whether the old process can be asked for a report now: it has been replaced, supports reports, and has
-    /// answered every earlier request.
+    /// Whether the old process can be asked for a report now: it has been replaced, and has answered every earlier
+    /// request.
     private final AtomicBoolean awaitsQuestion = new AtomicBoolean();
 
     private volatile @Nullable String report;
@@ -47,10 +46,9 @@ public final class Predecessor implements ReplacedProcess {
     private Predecessor(Path socket, CommandConnection connection, JsonObject offer, List<Integer> descriptors) {
         this.socket = socket;
         this.connection = connection;
-        this.canReport = offer.getBoolean("reports", false);
         this.tls = TlsHandover.of(offer.getJsonObject("tls"));
         this.pid = offer.getLong("pid");
-        this.discoveryAnswers = offer.getJsonObject("discovered", new JsonObject()).stream()
+        this.discoveryAnswers = offer.getJsonObject("discovered").stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, answer -> answer.getValue().toString()));
         this.drains = drainsIn(offer);
@@ -78,9 +76,10 @@ public final class Predecessor implements ReplacedProcess {
                     .put("pid", ProcessHandle.current().pid())
                     .put("systemd", systemd.isEnabled());
             var offer = connection.call(request, CommandSocketClient.ANSWER_TIMEOUT);
+            requireComplete(offer);
             var descriptors = receive(connection, receiver, offer.getInteger("sockets"));
             // The old process's resolved host addresses are taken over, as DNS may be unavailable just now.
-            offer.getJsonObject("addresses", new JsonObject())
+            offer.getJsonObject("addresses")
                     .forEach(host ->
                             HostLookup.of(host.getKey()).inherit(host.getValue().toString()));
             return new Predecessor(socket, connection, offer, descriptors);
@@ -90,6 +89,15 @@ public final class Predecessor implements ReplacedProcess {
         } finally {
             receiver.close();
             Files.deleteIfExists(path);
+        }
+    }
+
+    /// Refuses an offer without the state that a takeover must carry over. The old process then goes on serving.
+    private static void requireComplete(JsonObject offer) throws IOException {
+        if (!offer.fieldNames().containsAll(List.of("reports", "drains", "tls", "addresses", "discovered"))) {
+            throw new IOException("process " + offer.getLong("pid")
+                    + " is of a release that is too old to hand over its drains and TLS sessions"
+                    + " (expected: the previous release; stop that process, and then start this one)");
         }
     }
 
@@ -116,10 +124,9 @@ public final class Predecessor implements ReplacedProcess {
         return drains;
     }
 
-    /// Reads the deadlines of the drains from a message of the old process. Releases up to 0.5.0 send none, which
-    /// gives an empty map.
+    /// Reads the deadlines of the drains from a message of the old process.
     private static Map<DirectorName, Long> drainsIn(JsonObject answer) {
-        var json = answer.getJsonObject("drains", new JsonObject());
+        var json = answer.getJsonObject("drains");
         return json.fieldNames().stream().collect(Collectors.toUnmodifiableMap(DirectorName::new, json::getLong));
     }
 
@@ -144,11 +151,6 @@ public final class Predecessor implements ReplacedProcess {
     @Override
     public boolean isRunning() {
         return !ended.isDone();
-    }
-
-    @Override
-    public boolean canReport() {
-        return canReport;
     }
 
     @Override
@@ -197,8 +199,7 @@ public final class Predecessor implements ReplacedProcess {
             return;
         }
         LOG.log(Level.INFO, "took over from process {0}, which finishes what it has", Long.toString(pid));
-        // An older release closes the connection at any further message, which would look like its end.
-        awaitsQuestion.set(canReport);
+        awaitsQuestion.set(true);
         Thread.ofPlatform().daemon().name("predecessor").start(() -> readToEnd(onLost));
     }
 

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// What a process tells its successor about TLS, on the command socket. *Immutable.*
 ///
@@ -44,11 +43,8 @@ public record TlsHandover(ValidCertificates certificates, List<TicketSecrets.Sec
         return json;
     }
 
-    /// Decodes the result of [#toJson]. Returns [#NONE] for null, as releases up to 0.5.0 send nothing about TLS.
-    static TlsHandover of(@Nullable JsonObject json) {
-        if (json == null) {
-            return NONE;
-        }
+    /// Decodes the result of [#toJson].
+    static TlsHandover of(JsonObject json) {
         var valid = json.getJsonObject("valid");
         var ends = valid.fieldNames().stream()
                 .collect(Collectors.toMap(purpose -> purpose, purpose -> Instant.ofEpochMilli(valid.getLong(purpose))));

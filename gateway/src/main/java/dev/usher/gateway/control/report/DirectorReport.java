@@ -26,13 +26,11 @@ record DirectorReport(
 
     /// The exchanges in flight to one Director, which a drain waits for, at a process and at those that it has
     /// replaced.
-    ///
-    /// @param incomplete whether a replaced process is left out, as it cannot report
-    record Load(long inFlight, boolean incomplete) {
-        static final Load NONE = new Load(0, false);
+    record Load(long inFlight) {
+        static final Load NONE = new Load(0);
 
         Load plus(long more) {
-            return new Load(inFlight + more, incomplete);
+            return new Load(inFlight + more);
         }
     }
 

@@ -76,7 +76,7 @@ public final class DirectorReporter {
                 .forEach(director -> {
                     var status = dataPlane.status.apply(director);
                     figures.put(director.name(), Figures.of(director.eligibility(), status));
-                    loads.putIfAbsent(director.name(), new Load(status.inFlight(), false));
+                    loads.putIfAbsent(director.name(), new Load(status.inFlight()));
                 });
         return new DirectorReport(commanded.isEmpty() ? 0 : ++sequence, replaced, drains, loads, figures);
     }
@@ -118,9 +118,8 @@ public final class DirectorReporter {
         }
     }
 
-    /// Returns the exchanges in flight to the Director at the process that this one has replaced. Without a
-    /// report that process counts as one exchange until it ends, or until the drain's deadline if it cannot
-    /// report at all.
+    /// Returns the exchanges in flight to the Director at the process that this one has replaced. Until its
+    /// first report that process counts as one exchange.
     ///
     /// @param drain the deadline of the operator's drain in epoch milliseconds; null if no operator drains the
     ///     Director
@@ -129,10 +128,8 @@ public final class DirectorReporter {
             return Load.NONE;
         }
         var report = predecessor.report();
-        if (report != null) {
-            return RecordDecoder.decode(report, DirectorReport.class).load(director, drain);
-        }
-        boolean awaited = predecessor.canReport() || holds.isBeforeDeadline(director);
-        return new Load(awaited ? 1 : 0, !awaited);
+        return report == null
+                ? new Load(1)
+                : RecordDecoder.decode(report, DirectorReport.class).load(director, drain);
     }
 }

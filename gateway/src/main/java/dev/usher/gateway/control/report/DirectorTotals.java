@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +140,6 @@ public final class DirectorTotals {
         var reports = new ArrayList<>(others.reports());
         reports.addFirst(new Received(self, 0, new DirectorReport(0, false, drains, ownLoad, figures)));
         var gateways = new ArrayList<AtGateway>();
-        var unreported = new TreeSet<>(others.unreported());
         for (var each : reports) {
             var load = each.report().load(name, drain);
             gateways.add(new AtGateway(
@@ -151,15 +149,16 @@ public final class DirectorTotals {
                     each.report().hasApplied(name, drain),
                     load.inFlight(),
                     each.report().figures().get(name)));
-            if (load.incomplete()) {
-                unreported.add(each.gateway().name() + " (replaced process)");
-            }
         }
         // A store that is merely slow must not end the wait.
         boolean readAwaited =
                 expired && store != null && store.availability().writable() && holds.isBeforeDeadline(name);
         long sum = gateways.stream().mapToLong(AtGateway::inFlight).sum();
         return new DirectorTotal(
-                Math.max(sum, readAwaited ? 1 : 0), List.copyOf(unreported), store != null, expired, gateways);
+                Math.max(sum, readAwaited ? 1 : 0),
+                others.unreported().stream().distinct().sorted().toList(),
+                store != null,
+                expired,
+                gateways);
     }
 }

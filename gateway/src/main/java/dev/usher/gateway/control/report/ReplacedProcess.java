@@ -9,9 +9,6 @@ public interface ReplacedProcess {
     /// Whether the replaced process still runs, and so may have exchanges with Directors.
     boolean isRunning();
 
-    /// Whether the replaced process can report its exchanges in flight. Release 0.5.0 and earlier ones cannot.
-    boolean canReport();
-
     /// Asks the replaced process for a new report by passing `drains` to its [DirectorReporter#answer], unless
     /// it cannot answer now.
     void askForReport(JsonObject drains);

@@ -207,15 +207,15 @@ class DirectorTotalsIT {
     }
 
     @Test
-    void aReplacedReleaseIsAwaitedUntilTheDeadlineAndThenNamed() {
-        var successor = new Node("edge b", 5, null, new Replaced(null));
+    void aReplacedProcessCountsAsOneExchangeUntilItsFirstReport() {
+        var successor = new Node("edge b", 5, null, new Replaced(new Node("edge a", 5, null, null)));
         successor.drain();
-        assertThat(successor.total().inFlightTotal()).isOne();
 
         time.advance(TIMEOUT);
+        assertThat(successor.total().inFlightTotal()).isOne();
 
+        successor.totals.exchange().join();
         assertThat(successor.total().inFlightTotal()).isZero();
-        assertThat(successor.total().unreportedGateways()).containsExactly("edge (replaced process)");
     }
 
     private void sendHeartbeat(String instance) {
@@ -272,11 +272,10 @@ class DirectorTotalsIT {
     }
 
     private static final class Replaced implements ReplacedProcess {
-        private final @Nullable Node process;
+        private final Node process;
         private @Nullable String report;
 
-        /// @param process null for a release that cannot report
-        Replaced(@Nullable Node process) {
+        Replaced(Node process) {
             this.process = process;
         }
 
@@ -286,15 +285,8 @@ class DirectorTotalsIT {
         }
 
         @Override
-        public boolean canReport() {
-            return process != null;
-        }
-
-        @Override
         public void askForReport(JsonObject drains) {
-            report = process == null
-                    ? null
-                    : process.totals.reporter().answer(drains).encode();
+            report = process.totals.reporter().answer(drains).encode();
         }
 
         @Override
