@@ -74,11 +74,13 @@ tests:
     input_series:
       - {series: 'usher_spool_oldest_message_age_seconds{instance="a", listener="syslog"}', values: 0+60x30}
       - {series: 'usher_spool_used_bytes{instance="a", listener="syslog"}', values: 90x14 91x15}
+      - {series: 'usher_spool_aside_bytes{instance="a", listener="syslog"}', values: 0x30}
       - {series: 'usher_spool_limit_bytes{instance="a", listener="syslog"}', values: 100x30}
       - {series: 'usher_spool_faulty{instance="a", listener="syslog"}', values: 0x14 1x15}
       - {series: 'usher_spool_orphaned{instance="a", listener="syslog"}', values: 0x30}
       - {series: 'usher_spool_oldest_message_age_seconds{instance="a", listener="gone"}', values: 0+60x30}
       - {series: 'usher_spool_used_bytes{instance="a", listener="gone"}', values: 5x30}
+      - {series: 'usher_spool_aside_bytes{instance="a", listener="gone"}', values: 0x30}
       - {series: 'usher_spool_limit_bytes{instance="a", listener="gone"}', values: 100x9 0x20}
       - {series: 'usher_spool_orphaned{instance="a", listener="gone"}', values: 0x9 1x20}
     alert_rule_test:
@@ -204,6 +206,7 @@ tests:
     input_series:
       - {series: 'usher_spool_oldest_message_age_seconds{instance="a", listener="syslog"}', values: 0+60x30}
       - {series: 'usher_spool_used_bytes{instance="a", listener="syslog"}', values: 91x30}
+      - {series: 'usher_spool_aside_bytes{instance="a", listener="syslog"}', values: 0x30}
       - {series: 'usher_spool_limit_bytes{instance="a", listener="syslog"}', values: 100x30}
       - {series: 'usher_spool_orphaned{instance="a", listener="syslog"}', values: 0x30}
       - {series: 'usher_spool_setting_aside{instance="a", listener="syslog", director="loki", answer="403"}', values: 1x30}
@@ -669,11 +672,13 @@ tests:
               summary: "1 of the gateways do not understand settings that a newer version has stored."
               runbook_url: docs/operate/runbooks.md#usherstorerowsnotunderstood
 
-  - name: a certificate nears its end at one of two older gateways, which do not tell its lifetime
+  - name: a certificate nears its end at one of two gateways
     interval: 1m
     input_series:
       - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="/etc/usher/a.crt"}', values: 2592000x9 1728000x9 86400x9 31536000x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="/etc/usher/a.crt"}', values: -31536000x39}
       - {series: 'usher_tls_certificate_not_after_seconds{instance="b", certificate="/etc/usher/a.crt"}', values: 31536000x39}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="b", certificate="/etc/usher/a.crt"}', values: 0x39}
     alert_rule_test:
       - {eval_time: 9m, alertname: UsherCertificateExpiring, exp_alerts: []}
       - eval_time: 19m
@@ -761,12 +766,13 @@ tests:
               summary: "The certificate 10-years has -1.0 days left."
               runbook_url: docs/operate/runbooks.md#ushercertificateabouttoexpire
 
-  - name: each gateway is judged by its own certificate, an older gateway by days alone
+  - name: each gateway is judged by its own certificate
     interval: 1m
     input_series:
       - {series: 'usher_tls_certificate_not_after_seconds{instance="a", certificate="mixed"}', values: 172800x9}
       - {series: 'usher_tls_certificate_not_before_seconds{instance="a", certificate="mixed"}', values: -345600x9}
       - {series: 'usher_tls_certificate_not_after_seconds{instance="b", certificate="mixed"}', values: 1728000x9}
+      - {series: 'usher_tls_certificate_not_before_seconds{instance="b", certificate="mixed"}', values: -29808000x9}
     alert_rule_test:
       - eval_time: 9m
         alertname: UsherCertificateExpiring

@@ -114,9 +114,9 @@ groups:
             Clusters with a backlog for that long:{{ range $i, $each := . }}{{ if $i }},{{ end }} {{ $each.Labels.cluster }}{{ end }}.{{ end }}
           runbook_url: docs/operate/runbooks.md#usherspoolstale
 
-      # What is aside gives way to waiting messages. Gateways up to 0.4.0 have no such metric.
+      # What is aside gives way to waiting messages.
       - alert: UsherSpoolFull
-        expr: (usher_spool_used_bytes - usher_spool_aside_bytes or usher_spool_used_bytes) / (usher_spool_limit_bytes > 0) > 0.9
+        expr: (usher_spool_used_bytes - usher_spool_aside_bytes) / (usher_spool_limit_bytes > 0) > 0.9
         for: 1m
         keep_firing_for: 3m
         labels: {severity: critical}
@@ -427,18 +427,17 @@ groups:
           runbook_url: docs/operate/runbooks.md#ushercertificaterefused
 
       # The last quarter of the lifetime, at most three weeks: ACME clients renew with a third or 30 days left.
-      # An older gateway has no `not_before`, so `unless` takes nothing away and the days alone decide.
       - alert: UsherCertificateExpiring
         expr: |
           min by (certificate) (
             (usher_tls_certificate_not_after_seconds - time()) / 86400 < 21
-            unless usher_tls_certificate_not_after_seconds - time()
-              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 4
+            and usher_tls_certificate_not_after_seconds - time()
+              < (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 4
           )
           unless min by (certificate) (
             (usher_tls_certificate_not_after_seconds - time()) / 86400 < 3
-            unless usher_tls_certificate_not_after_seconds - time()
-              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
+            and usher_tls_certificate_not_after_seconds - time()
+              < (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
           )
         for: 5m
         keep_firing_for: 3m
@@ -453,8 +452,8 @@ groups:
         expr: |
           min by (certificate) (
             (usher_tls_certificate_not_after_seconds - time()) / 86400 < 3
-            unless usher_tls_certificate_not_after_seconds - time()
-              >= (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
+            and usher_tls_certificate_not_after_seconds - time()
+              < (usher_tls_certificate_not_after_seconds - usher_tls_certificate_not_before_seconds) / 10
           )
         for: 1m
         keep_firing_for: 3m

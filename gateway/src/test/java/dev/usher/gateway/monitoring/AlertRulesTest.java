@@ -24,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertRulesTest {
     private static final String RUNBOOKS = "docs/operate/runbooks.md";
 
-    /// How many alerts were released with a link to `gateway/GUIDE.md`.
-    private static final int ALERTS_WITH_FORMER_ADDRESS = 26;
-
     private final List<JsonObject> alerts = MonitoringFiles.alerts();
     private final List<String> names =
             alerts.stream().map(alert -> alert.getString("alert")).toList();
@@ -68,23 +65,6 @@ class AlertRulesTest {
                 .containsExactlyInAnyOrderElementsOf(names.stream()
                         .map(name -> name.toLowerCase(Locale.ROOT))
                         .toList());
-    }
-
-    @Test
-    void theAddressesInReleasedAlertsLeadToTheirRunbooks() {
-        var former = MonitoringFiles.read(Path.of("GUIDE.md"));
-
-        var released = find("(?m)^### (Usher\\w+)$", former);
-
-        assertThat(released)
-                .hasSize(ALERTS_WITH_FORMER_ADDRESS)
-                .doesNotHaveDuplicates()
-                .isSubsetOf(names);
-        for (var name : released) {
-            assertThat(former)
-                    .contains("### %s\n\n[Open the runbook](../%s#%s)"
-                            .formatted(name, RUNBOOKS, name.toLowerCase(Locale.ROOT)));
-        }
     }
 
     @Test
