@@ -1,12 +1,10 @@
 # Takes the Services and the StatefulSet of a release, and its values as $values. Prints each mistake in their ports.
 ($values.services // {}) as $services
 | (.items[] | select(.kind == "StatefulSet") | .spec.template.spec.containers[0]) as $pod
-| def target($protocol):
-    if type == "number" then . else . as $name | [$pod.ports[] | select(.name == $name and .protocol == $protocol)][0].containerPort end;
-  [
-    (.items[] | select(.kind == "Service") | .metadata.name as $service | .spec.ports[] | .protocol as $protocol
-      | "\($service) \(.port)/\($protocol) to \(.targetPort | target($protocol))"),
-    "probe to \($pod.readinessProbe.httpGet.port | target("TCP"))"
+| [
+    (.items[] | select(.kind == "Service") | .metadata.name as $service | .spec.ports[]
+      | "\($service) \(.port)/\(.protocol) to \(.targetPort)"),
+    "probe to \($pod.readinessProbe.httpGet.port)"
   ] as $found
 | [
     ($values.gateway.config.listeners[] | .address[1:] as $port

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# The part of `check` that installs the chart of the commit $release, and upgrades it while the listeners change.
+# The part of `check` that installs the last release's chart, and upgrades it while the listeners change.
 
 # write_values SEPARATE_UDP NAME:PROTOCOL:PORT[:SERVICE_PORT]...
 write_values() {
@@ -25,9 +25,9 @@ expect_ports() {
 
 # start_from_release NAME SEPARATE_UDP LISTENER...
 start_from_release() {
-  namespace=$release-helm-$installer-to-$upgrader-$1 separate=$2
+  namespace=helm-$installer-to-$upgrader-$1 separate=$2
   write_values "${@:2}"
-  "${helms[$installer]}" -n "$namespace" install usher "chart-$release" --create-namespace -f values.json >/dev/null
+  "${helms[$installer]}" -n "$namespace" install usher released-chart --create-namespace -f values.json >/dev/null
 }
 
 # change DESCRIPTION LISTENER...

@@ -1,6 +1,6 @@
 {{/*
 These templates tell the two kinds of installation apart, and name their objects.
-`helm upgrade --reuse-values` gives a new key no default, so every key that a release lacked may be missing.
+`helm upgrade --reuse-values` gives a new key no default, so every key that the first installed chart lacked may be missing.
 */}}
 
 {{/* Returns a text if the gateways have a store, and otherwise nothing. */}}

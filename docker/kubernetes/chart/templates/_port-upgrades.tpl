@@ -84,11 +84,6 @@ the other numbers. These templates give it only lists that it merges correctly.
 
 {{- $ports := .wanted }}
 {{- if include "usher.mergesByNumber" (dict "root" .root "object" $object) }}
-  {{- /* A pair from chart 0.3.0 or older keeps names as its targets. */}}
-  {{- $targets := dict }}
-  {{- range include "usher.podPorts" .root | fromJsonArray }}
-    {{- $_ := set $targets (print .name "/" .protocol) .port }}
-  {{- end }}
   {{- $long := gt (max (len $installed) (len .wanted)) 12 }}
   {{- $groups := include "usher.portsByNumber" (dict "installed" $installed "wanted" .wanted) | fromJsonArray }}
   {{- $sameNumbers := eq (len $installed) (len .wanted) }}
@@ -99,10 +94,7 @@ the other numbers. These templates give it only lists that it merges correctly.
   {{- range $group := $groups }}
     {{- $pair := gt (max (len .installed) (len .wanted)) 1 }}
     {{- $same := and (eq (len .installed) (len .wanted)) (or $sameNumbers (not $long)) }}
-    {{- range .installed }}
-      {{- $target := get $targets (print .targetPort "/" .protocol) | default .targetPort }}
-      {{- $same = and $same (has (set (deepCopy .) "targetPort" $target) $group.wanted) }}
-    {{- end }}
+    {{- range .installed }}{{ $same = and $same (has . $group.wanted) }}{{ end }}
     {{- if and $pair (not $same) }}
       {{- fail (print
         (printf "Service %s: this upgrade affects port %v, which TCP and UDP share " $.name (first .wanted).port)

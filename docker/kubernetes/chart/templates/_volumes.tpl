@@ -55,17 +55,9 @@
 {{- end }}
 {{- end }}
 
-{{/*
-Refuses spools that do not fit into the gateways' volume, and a new size of that volume. Chart 0.2.0, which always had a store,
-installed spools of any size. So an upgrade with a store is refused only if it enlarges the spools; otherwise NOTES.txt warns.
-*/}}
+{{/* Refuses spools that do not fit into the gateways' volume, and a new size of that volume. */}}
 {{- define "usher.checkVolume" -}}
-{{- $enlarged := or .Release.IsInstall (not (include "usher.hasStore" .)) }}
 {{- if .Release.IsUpgrade }}
-{{- with and (not $enlarged) (lookup "v1" "ConfigMap" .Release.Namespace "usher-gateway") }}
-{{- $installed := include "usher.spoolBytes" (get .data "gateway.yaml" | fromYaml).listeners | int64 }}
-{{- $enlarged = gt (include "usher.spoolBytes" (include "usher.listeners" $ | fromJsonArray) | int64) $installed }}
-{{- end }}
 {{- /* Kubernetes refuses this too, but only after Helm has given the running gateways their larger spools. */}}
 {{- with and (include "usher.volumeSize" .) (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "usher.workloadName" .)) }}
 {{- $installed := (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
@@ -75,7 +67,7 @@ installed spools of any size. So an upgrade with a store is refused only if it e
 {{- end }}
 {{- end }}
 {{- end }}
-{{- with and $enlarged (include "usher.spoolMistake" .) }}
+{{- with include "usher.spoolMistake" . }}
 {{- fail (trim .) }}
 {{- end }}
 {{- end }}

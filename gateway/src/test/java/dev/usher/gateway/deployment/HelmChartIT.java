@@ -203,7 +203,10 @@ class HelmChartIT {
             1Ti    | {size: 1MiB, dir: /tmp/spool}     | spool.dir of second: /tmp/spool (expected: below /var/lib/usher
             """)
     void spoolsThatDoNotFitAreRefused(String volume, String spool, String message) {
-        assertThatThrownBy(() -> render(withSecondSpool(volume, spool))).hasMessageContaining(message);
+        var values = withSecondSpool(volume, spool);
+
+        assertThatThrownBy(() -> render(values)).hasMessageContaining(message);
+        assertThatThrownBy(() -> render(CHART, values, "--is-upgrade")).hasMessageContaining(message);
     }
 
     @Test
@@ -214,27 +217,7 @@ class HelmChartIT {
         assertThat(at(directors(), VOLUME_SIZE)).isEqualTo("1Gi");
     }
 
-    /// Kubernetes refuses any change of a StatefulSet's volumes. `--reuse-values` gives new keys no defaults.
-    @ParameterizedTest
-    @CsvSource({
-        "V0_2_0, 10GiB, {}",
-        "V0_2_0, 10GiB, '{gateway: {volumeSize: null}, services: {ports: null}}'",
-        "V0_3_0, 256MiB, {}",
-        "V0_4_0, 256MiB, {}",
-        "V0_5_0, 256MiB, {}",
-        "V0_6_0, 256MiB, {}"
-    })
-    void valuesOfAReleaseUpgradeWithTheSameVolumesAndServices(Release release, String spool, String newKeys)
-            throws IOException {
-        var values = withSecondSpool("1Gi", "{size: " + spool + "}").replace("volumeSize: 1Gi", "");
-        render(RenderedChart.unpack(release, root), values);
-        var released = volumesAndServices();
-
-        render(CHART, values, "--is-upgrade", "--values=" + Files.writeString(root.resolve("new.yaml"), newKeys));
-
-        assertThat(volumesAndServices()).isNotEmpty().isEqualTo(released);
-    }
-
+    /// Kubernetes refuses any change of a StatefulSet's volumes or selector, and senders rely on the Services.
     /// `helm upgrade --reuse-values` puts the release's `values.yaml` in the place of the new one, so new keys are
     /// absent.
     @ParameterizedTest
@@ -243,17 +226,23 @@ class HelmChartIT {
                 "{}",
                 "{directors: {enabled: false}, gateway: {replicas: 3, volumeSize: 5Gi}, storageClass: fast}",
                 "services: {separateUdp: false, ports: {agents: 443}, tcp: {type: NodePort}, udp: {type: ClusterIP}}",
-                "gateway: {config: {listeners: [{name: a, address: ':80'}], clusters: [{name: b, directors: ['c:1']}]}}"
+                "gateway: {config: {listeners: [{name: a, address: ':80'}], clusters: [{name: b, directors: ['c:1']}]}}",
+                "{store: {enabled: false}, directors: {enabled: false}, pool: {discover: collectors}}",
+                // An installation that has always reused its values lacks the keys that came after its first chart.
+                "{store: null, pool: null, tls: null, autoscaling: null, serviceMonitor: null, services: {ports: null}}"
             })
-    void releasedValuesRenderWhatTheyRendered(String values) throws IOException {
-        var released = RenderedChart.unpack(Release.V0_6_0, root);
-        var expected = RenderedChart.of(root, released, values);
+    void valuesOfTheLastReleaseKeepTheirVolumesServicesAndSelectors(String values) throws IOException {
+        var released = RenderedChart.unpack(Release.LAST, root);
+        var expected = volumesServicesAndSelectors(RenderedChart.of(root, released, values));
         var reused = root.resolve("reused");
         ExternalProgram.run(root, "cp", "-r", CHART.toString(), reused.toString());
         Files.write(reused.resolve("values.yaml"), Files.readAllBytes(released.resolve("values.yaml")));
 
-        assertThat(RenderedChart.of(root, CHART, values)).isEqualTo(expected);
-        assertThat(RenderedChart.of(root, reused, values, "--is-upgrade")).isEqualTo(expected);
+        for (var chart : List.of(CHART, reused)) {
+            assertThat(volumesServicesAndSelectors(RenderedChart.of(root, chart, values, "--is-upgrade")))
+                    .isNotEmpty()
+                    .isEqualTo(expected);
+        }
     }
 
     @Test
@@ -267,16 +256,13 @@ class HelmChartIT {
                 .isEqualTo("issued");
     }
 
-    /// Leaves out the ports' targets, which older charts gave by name.
-    private List<Object> volumesAndServices() {
-        return rendered.manifests().stream()
-                .filter(manifest -> !at(manifest, "/metadata/name").equals("gateway-ready"))
-                .flatMap(manifest -> switch (manifest.getString("kind")) {
-                    case "StatefulSet" -> Stream.of(at(manifest, "/spec/volumeClaimTemplates"));
-                    case "Service" -> {
-                        objects(manifest, "/spec/ports").forEach(port -> port.remove("targetPort"));
-                        yield Stream.of(manifest);
-                    }
+    private static List<Object> volumesServicesAndSelectors(RenderedChart chart) {
+        return chart.manifests().stream()
+                .<Object>flatMap(manifest -> switch (manifest.getString("kind")) {
+                    case "StatefulSet" ->
+                        Stream.of(at(manifest, "/spec/volumeClaimTemplates"), at(manifest, "/spec/selector"));
+                    case "Deployment" -> Stream.of(at(manifest, "/spec/selector"));
+                    case "Service" -> Stream.of(manifest);
                     default -> Stream.empty();
                 })
                 .toList();
